@@ -119,6 +119,10 @@ def mutants(graph):
         if node.get("kind") != "client" and node.get("ack") != "before" and is_fed_by_channel(node, channels):
             wrong = copy.deepcopy(graph)
             wrong["nodes"][name]["ack"] = "before"
+            # A record that is already acknowledged cannot be retried.
+            trigger = wrong["nodes"][name].get("trigger")
+            for reader in trigger.values() if isinstance(trigger, dict) else []:
+                reader.pop("on_error", None)
             yield ("acknowledged before", name), wrong
 
 

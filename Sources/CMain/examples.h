@@ -494,6 +494,26 @@
 #embed "../../Graphs/oversold-stock/guarded-decrement.yaml" suffix(,)
 0}},
 #endif
+#if __has_embed("../../Graphs/payment-join/README.md")
+{"Graphs/payment-join/README.md", (const unsigned char[]){
+#embed "../../Graphs/payment-join/README.md" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/payment-join/late-lookup.yaml")
+{"Graphs/payment-join/late-lookup.yaml", (const unsigned char[]){
+#embed "../../Graphs/payment-join/late-lookup.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/payment-join/long-window.yaml")
+{"Graphs/payment-join/long-window.yaml", (const unsigned char[]){
+#embed "../../Graphs/payment-join/long-window.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/payment-join/short-window.yaml")
+{"Graphs/payment-join/short-window.yaml", (const unsigned char[]){
+#embed "../../Graphs/payment-join/short-window.yaml" suffix(,)
+0}},
+#endif
 #if __has_embed("../../Graphs/payment-or-expiry/README.md")
 {"Graphs/payment-or-expiry/README.md", (const unsigned char[]){
 #embed "../../Graphs/payment-or-expiry/README.md" suffix(,)
@@ -1252,6 +1272,26 @@
 #if __has_embed("../../Tutorials/26-ask-first/silence-stops.yaml")
 {"Tutorials/26-ask-first/silence-stops.yaml", (const unsigned char[]){
 #embed "../../Tutorials/26-ask-first/silence-stops.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/27-join-in-time/late-lookup.yaml")
+{"Tutorials/27-join-in-time/late-lookup.yaml", (const unsigned char[]){
+#embed "../../Tutorials/27-join-in-time/late-lookup.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/27-join-in-time/lesson.yaml")
+{"Tutorials/27-join-in-time/lesson.yaml", (const unsigned char[]){
+#embed "../../Tutorials/27-join-in-time/lesson.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/27-join-in-time/long-window.yaml")
+{"Tutorials/27-join-in-time/long-window.yaml", (const unsigned char[]){
+#embed "../../Tutorials/27-join-in-time/long-window.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Tutorials/27-join-in-time/short-window.yaml")
+{"Tutorials/27-join-in-time/short-window.yaml", (const unsigned char[]){
+#embed "../../Tutorials/27-join-in-time/short-window.yaml" suffix(,)
 0}},
 #endif
 #if __has_embed("../../Tutorials/always-available/lesson.yaml")

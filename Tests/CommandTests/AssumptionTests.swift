@@ -85,7 +85,7 @@ import Testing
       expect: {once: [charge]}
       """
     let named = try check(design)
-    #expect(named.passes && named.text.contains("assumes `flow` gets the same execution id"), "\(named.text)")
+    #expect(named.passes && named.text.contains("assumes that `flow` gets the same execution id"), "\(named.text)")
     #expect(try !check(design.replacing("trigger:", with: "dedup_window: none, trigger:")).passes)
   }
 

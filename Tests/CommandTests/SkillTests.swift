@@ -52,6 +52,7 @@ import Testing
     }
     let keys = try #require(node).keys
     #expect(keys.count > 20 && keys.filter { !reference.contains("- `\($0)` (") } == [])
+    #expect(["memory", "expires", "on_shutdown"].allSatisfy { reference.contains("- `\($0)` (") })
     #expect(["sqs", "rabbitmq", "kafka", "temporal"].allSatisfy { reference.contains("- `\($0)`: ") })
   }
 

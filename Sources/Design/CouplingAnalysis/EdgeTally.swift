@@ -28,7 +28,7 @@ struct EdgeTally: Sendable {
       direct += 1
       directAddressed += 1
       directSynchronous += pair.isSynchronous ? 1 : 0
-      directDurable += pair.isStored || graph[pair.to].work == .durable ? 1 : 0
+      directDurable += pair.isStored || graph[pair.to].resumesRuns ? 1 : 0
     }
     for channel in graph.channelIDs { add(channel, wiring) }
   }

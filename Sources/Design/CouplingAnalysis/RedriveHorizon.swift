@@ -31,7 +31,17 @@ public struct RedriveHorizon: Sendable {
 
   /// True where a handler can be started once more after its node has forgotten the first time.
   public func outlastsMemory(of handler: HandlerID) -> Bool {
-    guard let window = graph[graph[handler].node].dedupWindow else { return false }
+    outlasts(graph[graph[handler].node].dedupWindow, at: handler)
+  }
+
+  /// True where a handler can be started once more after a row that it wrote has expired. A stream job goes by the
+  /// append times of its records, which a redelivery does not change.
+  public func outlasts(row: Int, at handler: HandlerID) -> Bool {
+    graph.storage(ofRow: row) != .job && outlasts(graph.rows[row].expires, at: handler)
+  }
+
+  private func outlasts(_ window: SimDuration?, at handler: HandlerID) -> Bool {
+    guard let window else { return false }
     guard let horizon = self[handler] else { return true }
     return horizon > .zero && horizon + Self.restart > window
   }

@@ -40,7 +40,8 @@ package struct RepeatEstimate: Sendable {
     protections = wiring.protections
     let places = graph.handlers.count + graph.channels.count
     let pairs =
-      graph.handlerIDs.flatMap { arcs(within: $0, redrive, delay) } + graph.stepIDs.flatMap(arcs(through:))
+      graph.handlerIDs.flatMap { arcs(within: $0, redrive, delay) }
+      + graph.stepIDs.flatMap { arcs(through: $0, redrive, delay) }
       + graph.channelIDs.flatMap(deliveries)
     arcs = Arcs(vertices: places * Arrival.allCases.count, pairs)
     let byRetries = Set(arcs.reached(from: graph.handlerIDs.map { vertex($0.index, .rerun) } + renewals(wiring)))
@@ -51,7 +52,7 @@ package struct RepeatEstimate: Sendable {
     for step in graph.stepIDs where index.countsRepeat(of: step) {
       let statedField = graph[step].effect.flatMap(graph.expectations.countingField)
       let field = statedField ?? rows.countingField(of: step)
-      var protection = protections[step]
+      var protection = protection(of: step, redrive, delay)
       if mismatched.contains(step) || forgetsKeys(graph[step].verb.callee ?? graph[step].handler, redrive, delay) {
         protection.formIntersection([.rowGuard, .version, .checkpoint])
       }
@@ -111,6 +112,13 @@ package struct RepeatEstimate: Sendable {
     return Set(mixed.joined())
   }
 
+  /// The step's protection, without a guard whose row has expired when the repeat arrives.
+  private func protection(of step: StepID, _ redrive: RedriveHorizon, _ delay: Delay) -> Protection {
+    guard let row = protections.guards.expiringRow(guarding: step) else { return protections[step] }
+    let hasExpired = delay == .unlimited || delay == .planned && redrive.outlasts(row: row, at: graph[step].handler)
+    return hasExpired ? protections[step].subtracting(.rowGuard) : protections[step]
+  }
+
   private func forgetsKeys(_ handler: HandlerID, _ redrive: RedriveHorizon, _ delay: Delay) -> Bool {
     switch delay {
     case .brief: false
@@ -126,7 +134,10 @@ package struct RepeatEstimate: Sendable {
     let (same, new) = (vertex(handler.index, .sameID), vertex(handler.index, .newID))
     let rerun = vertex(handler.index, .rerun)
     // A record that is stored twice keeps its id, but to a checkpoint it is new.
-    if node.kind == .stream, delay == .unlimited { return [(new, rerun), (same, new)] }
+    if node.kind == .stream, delay == .unlimited, !graph[handler].channels.allSatisfy(graph.hasOnlyTransactionalWriters)
+    {
+      return [(new, rerun), (same, new)]
+    }
     guard node.work == .durable else { return [(new, rerun), (same, rerun)] }
     let startsSecondRun =
       switch delay {
@@ -137,11 +148,11 @@ package struct RepeatEstimate: Sendable {
     return [(new, rerun)] + (startsSecondRun || node.acknowledgement == .end ? [(same, new)] : [])
   }
 
-  private func arcs(through step: StepID) -> [(Int, Int)] {
+  private func arcs(through step: StepID, _ redrive: RedriveHorizon, _ delay: Delay) -> [(Int, Int)] {
     guard let target = index.vertex(after: step) else { return [] }
     // A call to an external without steps is an effect of its own, and does not repeat the other calls to it.
     if let callee = graph[step].verb.callee, graph[callee].steps.isEmpty { return [] }
-    let (handler, protection) = (graph[step].handler.index, protections[step])
+    let (handler, protection) = (graph[step].handler.index, protection(of: step, redrive, delay))
     if protection.isEmpty || graph.canStoreTwice(step) { return [(vertex(handler, .rerun), vertex(target, .newID))] }
     var pairs = protection.survivesNewID ? [] : [(vertex(handler, .newID), vertex(target, .newID))]
     // A protected message is not stored again, but a call with the same id still reaches its callee.
@@ -153,7 +164,12 @@ package struct RepeatEstimate: Sendable {
 
   private func deliveries(of channel: ChannelID) -> [(Int, Int)] {
     let targets = index.consumers(of: channel).map(\.index) + index.subscribers(of: channel).map(index.vertex(of:))
-    return targets.map { (vertex(index.vertex(of: channel), .newID), vertex($0, .newID)) }
+    let aborted = index.consumptions(of: channel).flatMap { reading in
+      index.abortedOutput(seenBy: reading.reader).map { step in
+        (vertex(graph[step].handler.index, .rerun), vertex(reading.handler.index, .newID))
+      }
+    }
+    return targets.map { (vertex(index.vertex(of: channel), .newID), vertex($0, .newID)) } + aborted
   }
 
   /// Where work comes again although no handler above it has run again.

@@ -49,7 +49,7 @@ struct TriggerPaths: Sendable {
   private mutating func strikes() -> [ReliableRoots.Root?] {
     var struck: [ReliableRoots.Root?] = graph.handlerIDs.map { id in
       let node = graph[id].node
-      if graph[node].work == .durable { return .durableNode(node) }
+      if graph[node].resumesRuns { return .durableNode(node) }
       for trigger in graph[id].triggers {
         switch trigger {
         case .channel(let channel): if !isForgetful(trigger, of: id) { return .channel(channel) }
@@ -81,15 +81,15 @@ struct TriggerPaths: Sendable {
   private func unprotected() -> [Bool] {
     var isBare = Array(repeating: false, count: graph.handlers.count)
     var waiting = graph.handlerIDs.filter { id in
-      graph[graph[id].node].work != .durable && graph[id].triggers.contains { isForgetful($0, of: id) }
+      !graph[graph[id].node].resumesRuns && graph[id].triggers.contains { isForgetful($0, of: id) }
     }
     // Nobody waits for the answer to these, so nobody notices that it does not come.
-    waiting += wiring.calls.filter { !$0.isStored && isDetached($0) && graph[$0.to].work != .durable }.map(\.callee)
+    waiting += wiring.calls.filter { !$0.isStored && isDetached($0) && !graph[$0.to].resumesRuns }.map(\.callee)
     while let handler = waiting.popLast() {
       guard !isBare[handler.index] else { continue }
       isBare[handler.index] = true
       for call in wiring.calls(by: handler)
-      where !call.isStored && graph[call.to].work != .durable && !isPersistent(call) {
+      where !call.isStored && !graph[call.to].resumesRuns && !isPersistent(call) {
         waiting.append(call.callee)
       }
     }

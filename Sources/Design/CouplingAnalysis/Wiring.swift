@@ -140,7 +140,8 @@ public struct Wiring: Sendable {
       let isDurable = graph[from].work == .durable
       return WiredCall(
         step: id, caller: graph[id].handler, callee: call.handler, from: from, to: call.target,
-        isAwaited: call.isAwaited, isSynchronous: call.isAwaited && !isDurable, isStored: call.isReliable || isDurable,
+        isAwaited: call.isAwaited, isSynchronous: call.isAwaited && !isDurable,
+        isStored: call.isReliable || graph[from].resumesRuns,
         isMandatory: isMandatory(call, at: id, in: index), isAfterReply: index[id].isAfterReply,
         attempts: graph.totalAttempts(of: id),
         isBeforeAnswer: call.isAwaited && !index[id].isAfterReply && (!isDurable || isAwaited[graph[id].handler.index]))

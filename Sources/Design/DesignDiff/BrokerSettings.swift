@@ -47,6 +47,10 @@ extension DesignDiff {
         on: .risky("accepts late acknowledgements", because: "every copy of a prefetched record runs", by: "HW202"),
         off: .risky("ignores late acknowledgements", because: "slow work is repeated forever", by: "HW106")),
       "on_crash": before.onCrash == after.onCrash ? nil : crash,
+      "on_shutdown": .flip(
+        from: before.onShutdown == .requeue, to: after.onShutdown == .requeue,
+        on: .risky("requeues unfinished work in a deploy", because: "its first effects are repeated", by: "HW202"),
+        off: .risky("kills unfinished work in a deploy", because: "it is lost if it was acknowledged early")),
       "on_timeout": .flip(
         from: before.onTimeout == .stop, to: after.onTimeout == .stop,
         on: .risky("stops a consumer that exceeds `max_hold`", because: "it takes no more records", by: "HW106"),
@@ -169,11 +173,30 @@ extension DesignDiff {
         from: before.partial.caseIndex, to: after.partial.caseIndex,
         up: .risky("returns more of a failed batch to \(channel)", because: "finished work is repeated", by: "HW210"),
         down: .safe("returns less of a failed batch to \(channel)", because: "less work is repeated", by: "HW210")),
+      "on_error": before.onError == after.onError ? nil : errorRemark(before.onError, after.onError, channel),
+      "isolation": .flip(
+        from: before.isolation == .readCommitted, to: after.isolation == .readCommitted,
+        on: .safe("reads only committed records of \(channel)", because: "it never sees aborted output"),
+        off: .risky("reads uncommitted records of \(channel)", because: "it sees a restarted job's output twice")),
       "commit": .shift(
         from: before.commit.lag, to: after.commit.lag,
         up: .risky("commits to \(channel) less often", because: "more work is repeated after a crash", by: "HW202"),
         down: .safe("commits to \(channel) more often", because: "less work is repeated after a crash")),
     ]
+  }
+
+  private func errorRemark(_ before: Reader.ErrorResponse?, _ after: Reader.ErrorResponse?, _ channel: String) -> Remark
+  {
+    let record = "a failed record of \(channel)"
+    return switch after {
+    case nil: .risky("no longer says what follows \(record)", because: "its client may skip or postpone it")
+    case .retry where before == nil: .safe("retries \(record) in place", because: "it is neither skipped nor overtaken")
+    case .retry: .risky("retries \(record) in place", because: "a poison record holds up later ones", by: "HW103")
+    case .skip where before == .skipRest: .safe("skips only \(record)", because: "the rest of its batch is processed")
+    case .skip: .risky("skips \(record)", because: "its work is lost")
+    case .skipRest: .risky("skips \(record) and the rest of its batch", because: "their work is lost")
+    case .later: .risky("postpones \(record)", because: "later records overtake it", by: "HW501")
+    }
   }
 
   /// Describes changes in the settings that a channel's consumer overrides. Inherited ones are reported elsewhere.

@@ -30,7 +30,7 @@ extension DesignDiff {
   private func recovery(_ before: Node, _ after: Node) -> Settings {
     // If the node's `work` mode changed, that change is reported instead of the recovery settings below.
     guard before.work == after.work else {
-      return ["attempts": nil, "timeout": nil, "pinned": nil, "takeover": nil, "state": nil]
+      return ["attempts": nil, "timeout": nil, "pinned": nil, "takeover": nil, "on_restart": nil, "state": nil]
     }
     let isTimed = before.attemptKeeper == .server && after.attemptKeeper == .server
     return [
@@ -50,6 +50,10 @@ extension DesignDiff {
         from: before.takeover, to: after.takeover,
         up: .risky("takes over from a crashed instance later", because: "its work waits until then"),
         down: .safe("takes over from a crashed instance sooner", because: "its work resumes sooner")),
+      "on_restart": .flip(
+        from: before.onRestart == .resume, to: after.onRestart == .resume,
+        on: .safe("resumes its open runs after a crash", because: "accepted work is finished"),
+        off: .risky("abandons its open runs after a crash", because: "accepted work stays half done")),
       "state": .flip(
         from: before.state == .kept, to: after.state == .kept,
         on: .risky("keeps its state on restart", because: "records are counted twice", by: "HW503"),

@@ -21,7 +21,7 @@ extension DesignDiff {
           ? nil : .risky("has the new state \(listed(added))", because: "instances that are not updated do not know it")
           ,
       ]
-      return settings.completed(from: old.settings(of: before), to: new.settings(of: row))
+      return (settings + storage(before, row)).completed(from: old.settings(of: before), to: new.settings(of: row))
         .changes(of: name) { .path(["rows", name] + [$0].compactMap(\.self)) }
     }
       + old.rows.map { old[$0.name] }.filter { name in !new.rows.contains { new[$0.name] == name } }.map { name in
@@ -29,6 +29,36 @@ extension DesignDiff {
           name, .risky("is no longer a declared row", because: "its state is neither shared nor checked"),
           at: .path(["rows", name]), inOld: true)
       }
+  }
+
+  private func storage(_ before: DeclaredRow, _ after: DeclaredRow) -> Settings {
+    let (was, now) = (place(of: before, in: old), place(of: after, in: new))
+    let change = "lives in \(now) instead of \(was)"
+    let move: Remark =
+      switch (before.isInMemory, after.isInMemory) {
+      case (false, false): .breaking(change, because: "stored rows have to be moved")
+      case (false, true): .risky(change, because: "a crash resets it, and instances do not share it")
+      case (true, false): .risky(change, because: "a restart no longer resets it")
+      case (true, true): .risky(change, because: "other instances share it, and other crashes reset it")
+      }
+    let expiry = after.expires.map {
+      "expires after \($0.exact)" + (before.expires.map { " instead of \($0.exact)" } ?? "")
+    }
+    return [
+      "in": was != now && before.isInMemory == after.isInMemory ? move : nil,
+      "memory": before.isInMemory != after.isInMemory ? move : nil,
+      // Neither direction is safe: the row may be a window, but also a claim or a cached value.
+      "expires": .shift(
+        from: before.expires ?? .forever, to: after.expires ?? .forever,
+        up: .risky(expiry ?? "no longer expires", because: "an outdated value or an abandoned claim stays longer"),
+        down: .risky(expiry ?? "expires", because: "a late record or a retry may no longer find it")),
+    ]
+  }
+
+  private func place(of row: DeclaredRow, in graph: Graph) -> String {
+    guard let owner = row.owner.map({ graph[$0] }) else { return "the shared database" }
+    let store = row.isInMemory ? "memory" : owner.kind == .stream ? "state" : "journal"
+    return "the \(store) of `\(owner.name)`"
   }
 
   /// Compares how two versions of a step access a row. Steps in `found`, `missing` and `else` are compared separately.

@@ -59,14 +59,6 @@ struct Design: Sendable {
   /// True for an effect, a message or a call: skipping it loses something.
   func bearsWork(_ step: StepID) -> Bool { effectName(of: step) != nil || graph[step].isCall }
 
-  /// True if these steps, or the handlers that they call, change anything. A call that only asks a model does not.
-  func changesState(_ steps: [StepID]) -> Bool {
-    let callees = index.handlers(below: steps.compactMap { graph[$0].verb.callee?.index })
-    // A handler without steps stands for an effect.
-    return callees.contains { graph[$0].steps.isEmpty }
-      || (steps + callees.flatMap(index.steps(of:))).contains { graph[$0].verb.hasSideEffect && !graph[$0].isCall }
-  }
-
   /// All steps that are nested in this one.
   func steps(in owner: StepID) -> [StepID] {
     graph.blocks(of: owner).flatMap(\.steps).flatMap { [$0] + steps(in: $0) }

@@ -13,7 +13,7 @@ struct ForwardRecovery {
     let index = design.index
     let unprotected = graph.handlerIDs.filter { !design.isRetriedUntilDone($0) }
     // A callee is retried only as long as its caller is, unless a journal holds the call.
-    let calls = index.flow { graph[$0].isCall && design.node(of: $0).work != .durable }
+    let calls = index.flow { graph[$0].isCall && !design.node(of: $0).resumesRuns }
     let risks = calls.reached(from: unprotected.map(\.index))
     atRisk = Set(risks)
     leadingToRisk = Set(index.flow().reversed.reached(from: risks))
@@ -29,6 +29,7 @@ struct ForwardRecovery {
 extension Design {
   /// Assumes that the handler's callers are retried until they are done.
   fileprivate func isRetriedUntilDone(_ handler: HandlerID) -> Bool {
+    guard !node(of: handler).abandonsRuns else { return false }
     guard index.isTriggered(handler) || !graph[handler].channels.isEmpty,
       !index.steps(of: handler).contains(where: canLeaveWorkUndone)
     else { return false }
@@ -43,6 +44,7 @@ extension Design {
   }
 
   private func isRedriven(_ consumption: Consumption) -> Bool {
+    if consumption.awaitsOutcome, consumption.reader.skipsFailures { return false }
     if consumption.node.work == .durable { return !consumption.node.acknowledgement.isEarly }
     guard consumption.returnsAfterCrash, !consumption.retriesFailuresForever, let limit = consumption.limit,
       let parked = consumption.reader.deadLetters, !index.discardsEverything(parked)
@@ -56,6 +58,7 @@ extension Design {
     if !graph[step].verb.arms.isEmpty || [.join, .replace].contains(node(of: step).busy) { return true }
     if node(of: step).work == .durable, graph.canGiveUp(at: step) { return true }
     if graph[step].undo != nil { return true }
+    if let row = graph[step].row?.declared, index.isCache(row) { return false }
     if let access = graph[step].row, access.isGuarded || !access.branches.allSatisfy(\.isEmpty) { return true }
     if graph[step].verb.isUnconfirmed { return true }
     let verb = graph[step].verb

@@ -1,3 +1,4 @@
+import CouplingAnalysis
 import Primitives
 import ProgressGraph
 import Text
@@ -28,6 +29,11 @@ extension Step {
 func listed(_ names: [String]) -> String { enumerated(names.map { "`\($0)`" }, limit: 4) }
 
 extension Node {
+  /// Replaces the advice to use `work: durable` for a node that has it, but abandons its runs.
+  var adviceToResume: String? {
+    abandonsRuns ? "resume the open runs of `\(name)` after a restart (`on_restart: resume`)" : nil
+  }
+
   /// The slowest run of a function, where its file sets a limit. No limit ends a durable run.
   var statedRuntime: SimDuration? { kind == .function && work != .durable && statesRuntime ? maxRuntime : nil }
 }

@@ -71,6 +71,14 @@ public struct RemedyKind: Hashable, Sendable {
   public static let reorder = Self("reorder", "a later position", to: "move the step after the commit")
   public static let log = Self("log", "default log settings", to: "use a log that keeps acknowledged records", .design)
   public static let reader = Self("reader", "safer consumer settings", to: "skip and repeat fewer records")
+  public static let batch = Self(
+    "batch", "a smaller `batch`", to: "take no more records than there is time for", .design)
+  public static let retryInPlace = Self(
+    "retryInPlace", "`on_error: retry`", to: "retry a failed record in place", .design)
+  public static let readCommitted = Self(
+    "readCommitted", "`isolation: read_committed`", to: "skip the output of aborted transactions", .design)
+  public static let requeue = Self("requeue", "`on_shutdown: requeue`", to: "put unfinished work back", .design)
+  public static let resume = Self("resume", "`on_restart: resume`", to: "resume open runs after a restart", .design)
   public static let guarantee = Self("guarantee", "a stronger `guarantee`", to: "commit the output with the checkpoint")
   public static let freshness = Self("freshness", "more frequent commits", to: "refresh the table more often")
   public static let contract = Self("contract", "a compatible `schema`", to: "version the events")
@@ -92,6 +100,9 @@ public struct RemedyKind: Hashable, Sendable {
     needs: "an existing row to lock, since PostgreSQL locks no missing one, or an advisory lock before the first read")
   public static let lockLease = Self(
     "lockLease", "a lock whose lease fits the work", to: "fit the lock's lease to the work")
+  public static let expiry = Self("expiry", "a longer `expires`", to: "keep the row for longer", .design)
+  public static let storedRow = Self("storedRow", "a stored row", to: "keep the row through a restart", .design)
+  public static let exactlyOnce = Self("exactlyOnce", "exactly-once processing", to: "count each record once", .design)
   public static let earlySignals = Self(
     "earlySignals", "`early: kept`", to: "keep a signal that arrives before its wait", .design)
   public static let busy = Self("busy", "`busy: wait`", to: "let new work wait for the open run", .design)

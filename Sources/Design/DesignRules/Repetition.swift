@@ -54,7 +54,7 @@ extension Design {
   /// True for a call that a durable run makes again after a crash, whatever its `retry` says.
   private func isRecovered(_ step: StepID) -> Bool {
     let caller = node(of: step)
-    guard case .call(let call) = graph[step].verb, caller.work == .durable, !caller.isManaged else { return false }
+    guard case .call(let call) = graph[step].verb, caller.resumesRuns, !caller.isManaged else { return false }
     let isCountedByServer = ([step] + graph.bodies(around: step)).contains { graph.serverTimeout(of: $0) != nil }
     return call.lateResult != .joins && !isCountedByServer && !isMarked(step) && !graph.isOnPlatform
   }
@@ -101,7 +101,7 @@ extension Design {
 
   /// False for a write or an effect that the rules report when its handler can run again.
   func isRecognised(_ step: StepID) -> Bool {
-    guard graph[step].verb.ownEffect != nil else { return true }
+    guard graph[step].verb.ownEffect != nil, !graph.usesMemory(step) else { return true }
     // A provider's key depends on the call, so the rules judge it there.
     return !protection(of: step).subtracting(.providerKey).isEmpty || onlySetsRow(step) || isLeftToOtherChecks(step)
   }
@@ -128,7 +128,7 @@ extension Design {
 
   /// True for a write that sets a row without having read it, so that a second one changes nothing, unless the design
   /// counts its writes.
-  private func onlySetsRow(_ step: StepID) -> Bool {
+  func onlySetsRow(_ step: StepID) -> Bool {
     guard graph[step].writesRow, let name = graph[step].rowName else { return false }
     if let change = graph[step].row?.change { return if case .add = change { false } else { true } }
     let expected = graph.expectations
@@ -136,11 +136,15 @@ extension Design {
       && !index.steps(of: graph[step].handler).contains { graph[$0].readsRow && guards.isSameRow($0, step) }
   }
 
+  /// The test of a row in memory that is meant to skip this step; nil if there is none.
+  func markerInMemory(before step: StepID) -> StepID? {
+    index.steps(of: graph[step].handler).first { test in
+      graph.usesMemory(test) && (index.steps(guardedBy: test).contains(step) || guards.isGated(step, by: test))
+    }
+  }
+
   /// True for a step that the mark of a row keeps from being repeated.
   func isMarked(_ step: StepID) -> Bool { protection(of: step).contains(.rowGuard) }
 
-  func isWrite(_ step: StepID) -> Bool {
-    if case .write = graph[step].verb { return true }
-    return false
-  }
+  func isWrite(_ step: StepID) -> Bool { graph.isStoredWrite(step) }
 }

@@ -33,6 +33,8 @@ extension Design {
         guard case .effect(_, key: nil) = graph[step].verb else { return false }
         return guards.isGuarded(step, by: read) && canBothRun(step, write) && !isClaimed(step)
       }
+      // A lost update in memory is no harm in itself.
+      if graph.usesMemory(write), effects.isEmpty { return nil }
       let isLost = !isSafe && !isTested(write) && !isClaimed(write)
       guard isLost || access.isConditional && !effects.isEmpty else { return nil }
       let isDecidedAgain = rewrites.contains { $0.write == write && repeats($0.read, decisionOf: read, before: write) }

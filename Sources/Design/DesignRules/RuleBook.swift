@@ -6,6 +6,8 @@ public enum RuleBook {
   /// The codes of the findings about waivers.
   public static let unusedWaiverCode = "HW904"
   public static let expiredWaiverCode = "HW905"
+  /// The code of a design that fails with the default of a real client. Runs find it, so it has no rule.
+  public static let clientDefaultCode = "HW115"
 
   /// What there is to know about each rule, in the order of their codes.
   public static let guides: [RuleGuide] = rules.map { $0.guide }
@@ -14,7 +16,7 @@ public enum RuleBook {
   public static let reportedAsLoss = [SilentDrop.guide.code, VanishingDeadLetters.guide.code]
 
   /// The codes of findings that have no rule of their own, but can be configured like one.
-  public static let otherCodes = [AnomalyCode.lost.rawValue, unusedWaiverCode, expiredWaiverCode]
+  public static let otherCodes = [AnomalyCode.lost.rawValue, unusedWaiverCode, expiredWaiverCode, clientDefaultCode]
 
   /// Nil for a code that is no rule's.
   public static func guide(to code: String) -> RuleGuide? { guides.first { $0.code == code } }

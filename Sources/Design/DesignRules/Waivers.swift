@@ -76,6 +76,7 @@ extension Decoded {
     var (result, names) = (self, NearestName())
     // For backward compatibility, accept any code in HW6xx (replication) and HW7xx (budgets), even an unknown one.
     for (code, span) in sources.waivedRules where code < "HW600" && RuleBook.guide(to: code) == nil {
+      guard code != RuleBook.clientDefaultCode else { continue }
       let meant = names.nearest(to: code, among: RuleBook.guides.map(\.code))
       result.graph = nil
       result.diagnostics.append(

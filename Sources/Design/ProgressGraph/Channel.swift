@@ -27,6 +27,14 @@ public enum CrashResponse: String, CaseIterable, Sendable {
   case fail
 }
 
+/// What a consumer does with unfinished work when the `grace` of a deploy is over.
+public enum ShutdownResponse: String, CaseIterable, Sendable {
+  /// Nothing: it is killed, as in a crash.
+  case kill
+  /// It puts the records back, which uses up no delivery.
+  case requeue
+}
+
 /// What a consumer does when a delivery is taken from it after `max_hold`.
 public enum TimeoutResponse: String, CaseIterable, Sendable {
   case `continue`
@@ -112,6 +120,7 @@ public struct Channel: Hashable, Sendable {
   /// An acknowledgement after the lease still finishes the record.
   public var acceptsLateAcks = false
   public var onCrash = CrashResponse.lease
+  public var onShutdown = ShutdownResponse.kill
   public var onTimeout = TimeoutResponse.continue
   public var remembers = DeliveryMemory.nothing
   public var delays = DelayPlace.broker

@@ -15,7 +15,7 @@ public struct RowState: Hashable, Comparable, Fingerprintable, Sendable {
   public func feed(into fingerprinter: inout Fingerprinter) { fingerprinter.feed(Int(raw)) }
 }
 
-/// A row under `rows`, which all nodes that name it share (docs/graph-file.md#rows-with-states).
+/// A row under `rows`, in the shared database or in one node (docs/graph-file.md#rows-with-states).
 public struct DeclaredRow: Hashable, Sendable {
   /// So that a set of rows fits into a `RowSet`.
   public static let most = 64
@@ -29,6 +29,11 @@ public struct DeclaredRow: Hashable, Sendable {
   public var states: [String] = []
   public var range: ClosedRange<Int32>?
   public var initial = RowState.missing
+  /// The only node that uses it (`in`); nil for a row of the shared database.
+  public var owner: NodeID?
+  public var isInMemory = false
+  /// After how long without a write it is back at `initial`.
+  public var expires: SimDuration?
 
   public init(name: NameID, field: NameID) { (self.name, self.field) = (name, field) }
 

@@ -45,6 +45,13 @@ public enum StreamState: String, CaseIterable, Sendable {
   case kept
 }
 
+/// What becomes of the open runs of a durable node that has crashed.
+public enum RestartResponse: String, CaseIterable, Sendable {
+  case resume
+  /// They stay in the journal, and nothing resumes them.
+  case abandon
+}
+
 /// What happens to a trigger that fails on every attempt.
 public enum PoisonPolicy: String, CaseIterable, Sendable {
   case block, park, drop
@@ -112,6 +119,7 @@ public struct Node: Hashable, Sendable {
   public var stepTimeout = SimDuration.seconds(1)
   /// Until another instance owns the journal or the checkpoint of one that crashed; may be `forever`.
   public var takeover = SimDuration.seconds(1)
+  public var onRestart = RestartResponse.resume
 
   /// Further instances share the last machine.
   public static let mostMachines = 16

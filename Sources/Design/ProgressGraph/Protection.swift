@@ -39,7 +39,8 @@ public struct Protections: Sendable {
     guards = RowGuards(index)
   }
 
-  /// It assumes that no key is forgotten. A journal is no protection: it repeats the step that was in progress.
+  /// It assumes that no key is forgotten and no row expires. A journal protects only its own rows: it repeats any
+  /// other step that was in progress.
   public subscript(_ step: StepID) -> Protection {
     let node = graph[graph[graph[step].handler].node]
     let verb = graph[step].verb
@@ -79,6 +80,7 @@ public struct Protections: Sendable {
   }
 
   private func ofWrite(_ step: StepID, at node: Node) -> Protection {
+    guard !graph.usesMemory(step) else { return node.work == .idempotent ? .requestID : [] }
     let verb = graph[step].verb
     var protection: Protection = isInInbox(step) ? .inbox : []
     if verb.version != nil, verb.key.map({ isStable($0, at: step) }) ?? true { protection.insert(.version) }
@@ -90,6 +92,8 @@ public struct Protections: Sendable {
       // A commit tests its inbox and the keys of its writes, and no derived id.
       protection.formUnion(byKey(step, at: node))
     }
+    // The write and the journal entry of its step are one.
+    if graph.rowStorage(at: step) == .journal { protection.insert(.requestID) }
     // A journal keeps what its run has read, so the condition refuses that run's second write.
     let isJournaled =
       node.work == .durable && index[step].transaction == nil && !graph.isOutsideJournal(step)

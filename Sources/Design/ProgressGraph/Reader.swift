@@ -22,6 +22,24 @@ public struct Reader: Hashable, Sendable {
     case start
   }
 
+  /// What the consumer's code does with a record whose handler fails.
+  public enum ErrorResponse: String, CaseIterable, Sendable {
+    /// It tries the record again before it goes on, so a batch keeps its order.
+    case retry
+    /// It acknowledges the record, and goes on with the next.
+    case skip
+    /// It also acknowledges the rest of the batch, unprocessed.
+    case skipRest = "skip_rest"
+    /// The record comes back after its backoff, and later ones overtake it.
+    case later
+  }
+
+  /// Whether the reader of a topic gets the output of a stream job's transactions before they commit.
+  public enum Isolation: String, CaseIterable, Sendable {
+    case readCommitted = "read_committed"
+    case readUncommitted = "read_uncommitted"
+  }
+
   public var channel: ChannelID
   /// The most records that the consumer processes in one batch, 1...10,000.
   public var batch = 1
@@ -40,6 +58,9 @@ public struct Reader: Hashable, Sendable {
   public var backoff: Backoff?
   public var start: StartPosition
   public var resume = Resume.stored
+  /// Nil where the file is silent: the broker redelivers the record, and `partial` says what becomes of its batch.
+  public var onError: ErrorResponse?
+  public var isolation = Isolation.readCommitted
 
   /// Creates a reader that inherits all of the channel's settings.
   public init(of id: ChannelID, in graph: Graph) {
@@ -47,6 +68,12 @@ public struct Reader: Hashable, Sendable {
     (maxDeliveries, deadLetters) = (graph[id].maxDeliveries, graph[id].deadLetters)
     (backoff, start) = (graph[id].backoff, graph[id].start)
   }
+
+  /// True if its batches are polls: each is fetched when the last has ended, and times out as a whole.
+  public var polls: Bool { batch > 1 && onError != nil }
+
+  /// True if it acknowledges a record whose handler fails.
+  public var skipsFailures: Bool { onError == .skip || onError == .skipRest }
 
   /// True if it goes back to the first record whenever it reconnects.
   public var rereadsAll: Bool { resume == .start && start == .earliest }

@@ -24,6 +24,7 @@ public enum ReleaseRules: Comparable, Sendable {
   /// - The engine of reliable calls forgets the text of an error in a restart.
   /// - A crash restarts the timer of a durable wait in any turn of a loop but the first.
   /// - A handler that is named like a wait completes it only for its own request.
+  /// - A deploy kills a Sidekiq job that outlasts its `grace`, and does not requeue it.
   case release5
   case current
 }
@@ -31,6 +32,8 @@ public enum ReleaseRules: Comparable, Sendable {
 extension Graph {
   /// Makes the graph behave as in an older Headway release, by resetting the settings that the release did not have.
   public mutating func adopt(_ rules: ReleaseRules) {
+    guard rules <= .release5 else { return }
+    for id in channels.indices { channels[id].onShutdown = .kill }
     guard rules == .release1 || rules == .release2 else { return }
     for node in nodes.indices {
       (nodes[node].attemptKeeper, nodes[node].state, nodes[node].openTransactionLimit) = (.worker, .rewound, nil)

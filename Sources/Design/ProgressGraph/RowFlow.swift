@@ -37,6 +37,8 @@ public struct RowFlow: Sendable {
       for handler in handlers(backwards.reached(from: writes.map(\.handler.index))) {
         written[handler].insert(RowSet(row: row))
       }
+      // Requests that share a cache entry are still separate work.
+      if index.isCache(row) { continue }
       for handler in handlers(flow.reached(from: accesses.map { ($0.row?.visit ?? $0.handler).index })) {
         inherited[handler].insert(RowSet(row: row))
       }

@@ -1,13 +1,13 @@
 public import Primitives
 
-/// Finds the steps that cannot run twice because the handler first checks a database row.
+/// Finds the steps that cannot run twice because the handler first checks a row.
 ///
 /// A *guard* is a read that skips steps if its row has been written, and its *mark* is the handler's own write of that
 /// row. A guard and its mark protect a step only if no second attempt can pass the guard before the mark is written.
 /// That requires a lock, a concurrency of one, or a conditional mark before the step.
 public struct RowGuards: Sendable {
   public enum Marking: Comparable, Sendable {
-    /// The write that marks a step as done comes after the step, so a crash between the two repeats the step.
+    /// The write that marks a step as done comes after the step, or a crash erases it. So a crash repeats the step.
     case markedLater
     /// The write that marks a step as done comes before the step, so a crash between the two skips the step.
     case markedEarlier
@@ -22,6 +22,8 @@ public struct RowGuards: Sendable {
   private var graph: Graph { index.graph }
   /// How a row check keeps each step from running twice. Used only for lookup, never iterated.
   private var protections: [StepID: Marking] = [:]
+  /// Of the marks that prevent the repeat of each step, the one that lasts longest. Used only for lookup.
+  private var longestMarks: [StepID: StepID] = [:]
   private let wholeTransactions: Set<HandlerID>
 
   init(_ index: GraphIndex) {
@@ -34,13 +36,13 @@ public struct RowGuards: Sendable {
       for (read, mark) in rewrites(in: handler) where hasLastingRow(mark) {
         for step in index.forwardSteps(of: handler) {
           guard let found = protection(of: step, by: read, mark) else { continue }
-          protections[step] = max(found, protections[step] ?? found)
+          add(found, to: step, by: mark)
         }
       }
       for claim in index.steps(of: handler).filter(isClaim).prefix(Self.most) where hasLastingRow(claim) {
         for step in index.forwardSteps(of: handler) {
           guard let found = protection(of: step, byClaim: claim) else { continue }
-          protections[step] = max(found, protections[step] ?? found)
+          add(found, to: step, by: claim)
         }
       }
     }
@@ -51,6 +53,11 @@ public struct RowGuards: Sendable {
 
   /// True if a row check keeps a second run of the handler from repeating the step, even after a crash.
   public func preventsRepeat(of step: StepID) -> Bool { (self[step] ?? .markedLater) != .markedLater }
+
+  /// The row after whose `expires` no row check prevents a repeat of the step; nil if one always does, or none ever.
+  public func expiringRow(guarding step: StepID) -> Int? {
+    longestMarks[step].flatMap { lifetime(of: $0) == .forever ? nil : graph[$0].row?.declared }
+  }
 
   /// Pairs each read of a row with each later write of that row.
   public func rewrites(in handler: HandlerID) -> [(read: StepID, write: StepID)] {
@@ -109,18 +116,21 @@ public struct RowGuards: Sendable {
     return states.allSatisfy { !states.contains(access.state(after: $0)) }
   }
 
-  /// True if the node never runs two attempts with the same value of `field` at once, unless a lease expires.
-  public func isExclusive(_ field: NameID, in id: NodeID) -> Bool {
-    let node = graph[id]
-    if node.serial == field { return true }
+  /// True if the node never runs two attempts on the row of this step at once, unless a lease expires.
+  public func isExclusive(at access: StepID) -> Bool {
+    guard let field = graph[access].row?.field else { return false }
+    let node = graph[graph[graph[access].handler].node]
+    if node.serial == field || node.kind == .stream { return true }
     // Concurrency excludes nothing here: a durable run frees its slot while it waits, and clients have no limit.
     guard node.work != .durable, node.kind != .client else { return false }
     let readers = node.handlers.flatMap { graph[$0].readers }
-    return readers.compactMap(\.concurrency).reduce(node.concurrency, max) * node.instances == 1
+    let instancesSharingRow = graph.usesMemory(access) ? 1 : node.instances
+    return readers.compactMap(\.concurrency).reduce(node.concurrency, max) * instancesSharingRow == 1
   }
 
   /// True if the database lets only one of two attempts commit the write after both have made the read.
   public func isIsolated(_ read: StepID, _ write: StepID) -> Bool {
+    guard !graph.usesRowInNode(read) else { return false }
     guard let transaction = index[read].transaction, transaction == index[write].transaction else { return false }
     switch graph.isolation(around: read) {
     case .serializable: return true
@@ -139,8 +149,35 @@ public struct RowGuards: Sendable {
   /// True if both steps are writes or messages of the same transaction.
   public func commitTogether(_ one: StepID, _ other: StepID) -> Bool {
     guard !graph[one].verb.isOutside, !graph[other].verb.isOutside else { return false }
+    guard !graph.usesMemory(one), !graph.usesMemory(other) else { return false }
     guard let transaction = index[one].transaction else { return isOneTransaction(graph[one].handler) }
     return transaction == index[other].transaction
+  }
+
+  private mutating func add(_ byPosition: Marking, to step: StepID, by mark: StepID) {
+    guard let marking = marking(byPosition, of: step, givenStorageOf: mark) else { return }
+    protections[step] = max(marking, protections[step] ?? marking)
+    if marking != .markedLater, lifetime(of: mark) > longestMarks[step].map(lifetime) ?? .zero {
+      longestMarks[step] = mark
+    }
+  }
+
+  /// - Parameter byPosition: what the order of the steps gives if the mark is stored at once.
+  private func marking(_ byPosition: Marking, of step: StepID, givenStorageOf mark: StepID) -> Marking? {
+    let node = graph[graph[graph[mark].handler].node]
+    switch graph.rowStorage(at: mark) {
+    case .database, .journal, nil: return byPosition
+    // The repeat may reach another instance.
+    case .memory: return node.machineCount == 1 ? .markedLater : nil
+    case .job:
+      guard node.state == .rewound else { return byPosition }
+      let isInCheckpoint = graph.isStoredWrite(step) || graph[step].verb.output != nil && node.guarantee == .exactlyOnce
+      return isInCheckpoint ? .atomic : .markedLater
+    }
+  }
+
+  private func lifetime(of mark: StepID) -> SimDuration {
+    graph[mark].row?.declared.flatMap { graph.rows[$0].expires } ?? .forever
   }
 
   /// False if the next attempt uses another row, and so never sees what this step wrote.
@@ -160,10 +197,10 @@ public struct RowGuards: Sendable {
 
   private func protection(of step: StepID, by read: StepID, _ mark: StepID) -> Marking? {
     let isBehindGuard = isGuarded(step, by: read) || isGuarded(step, by: read, after: mark)
-    guard let field = graph[read].row?.field, isBehindGuard, !isBypassed(read, before: step) else { return nil }
+    guard isBehindGuard, !isBypassed(read, before: step) else { return nil }
     // An attempt that the engine's server has timed out runs on beside the next, under the same lock.
     let canOverlapItself = graph.bodies(around: step).contains { graph.serverTimeout(of: $0)?.finite != nil }
-    let isSerialized = isExclusive(field, in: graph[graph[step].handler].node) && !canOverlapItself
+    let isSerialized = isExclusive(at: read) && !canOverlapItself
     let isAlone = isSerialized || isIsolated(read, mark) && commitTogether(step, mark)
     let isGated = isGated(step, by: mark) && !isBypassed(mark, before: step)
     let (follows, precedes) = (index.precedes(mark, step), index.precedes(step, mark))

@@ -29,6 +29,8 @@ extension Graph {
     let node = self[self[id].handler].node
     guard nodes[node.index].attemptKeeper == .server, self[id].isRecorded, !isInTransaction(id) else { return nil }
     guard activity(around: id) == nil else { return nil }
+    // A workflow changes its own state without an activity.
+    guard rowStorage(at: id) != .journal else { return nil }
     if case .block(let block) = self[id].verb { return block.policy == nil ? nil : block.timeout }
     if case .call(let call) = self[id].verb { return call.lateResult == .joins ? nil : call.timeout }
     if case .compute(let takes) = self[id].verb, takes != .immediately { return nodes[node.index].stepTimeout }

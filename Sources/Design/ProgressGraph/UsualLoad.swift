@@ -5,13 +5,15 @@ extension Graph {
   ///
   /// One trigger; two where the design cares for their order or has rows, right after one another and with one value
   /// of the fields it goes by, because one alone can neither overtake nor be overtaken. Two at once where one record of
-  /// a batch can bring others back. One more than a consumer has places where a prefetched record must not wait for too
-  /// long.
+  /// a batch can bring others back or skip them. One more than a consumer has places where a prefetched record must not
+  /// wait for too long.
   public var usualLoad: Load {
     let meeting = meetingFields
     let fields = meeting.filter { !workflow.unique.contains($0) }
     guard fields.isEmpty else { return Load(count: 2, every: .milliseconds(1), same: fields) }
-    let sharesFate = handlers.contains { $0.readers.contains { $0.batch > 1 && $0.partial != .record } }
+    let sharesFate = handlers.contains { handler in
+      handler.readers.contains { $0.batch > 1 && ($0.partial != .record || $0.onError == .skipRest) }
+    }
     if sharesFate { return Load(count: 2, every: .zero) }
     if let places = placesBeforePrefetching { return Load(count: places + 1, every: .milliseconds(1)) }
     return Load(count: 1, every: .zero, same: meeting)

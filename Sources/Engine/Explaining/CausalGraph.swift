@@ -1,4 +1,5 @@
 import MachineContract
+import Primitives
 import ProgressGraph
 import Results
 
@@ -28,11 +29,28 @@ struct CausalGraph {
       let name: TraceEvent.Subject?
       let key: String?
       let place: Edge.End?
+      let instance: String?
 
       init(_ event: TraceEvent) {
         name = event.subject
         key = event.key
         place = event.isRowShared ? nil : event.place
+        instance = event.isRowInMemory ? event.actor : nil
+      }
+    }
+
+    /// Equal for a staged write and its commit.
+    struct StagedWrite: Hashable {
+      let row: Row
+      let site: StepID?
+      let work: UInt64?
+      let state: TraceEvent.Detail?
+
+      init(_ event: TraceEvent) {
+        row = Row(event)
+        site = event.site
+        work = event.links.work
+        state = event.isEffect ? nil : event.detail
       }
     }
 
@@ -47,9 +65,12 @@ struct CausalGraph {
     var start: [UInt64: Int] = [:]
     var redrive: [UInt64: Int] = [:]
     var crash: [TraceEvent.Lane: Int] = [:]
+    var skip: [TraceEvent.Lane: Int] = [:]
     var rewind: [Edge.End?: Int] = [:]
     var replacement: [Edge.End?: Int] = [:]
+    /// The last write or reset.
     var write: [Row: Int] = [:]
+    var staged: [StagedWrite: Int] = [:]
     var effect: [TraceEvent.Subject?: Int] = [:]
     var lockExpiry: [TraceEvent.Subject?: Int] = [:]
     /// By message: the work that took it up.
@@ -87,6 +108,11 @@ struct CausalGraph {
 
   func rest(after position: Int) -> some Sequence<TraceEvent> {
     sequence(first: position) { successors[$0] }.dropFirst().lazy.map { trace[$0] }
+  }
+
+  /// The step that made a write, if this event only commits it; otherwise the event itself.
+  func origin(ofWrite position: Int) -> Int {
+    trace[position].commitsStagedRow ? parents[position].dependency ?? position : position
   }
 
   /// The work that took up a call or a record.
@@ -130,7 +156,7 @@ struct CausalGraph {
 
   private func dependency(of event: TraceEvent) -> Int? {
     if event.isOne(of: .gaveUp), event.detail == .failure(.timedOut) { return frontier(of: receiver(of: event)).last }
-    if event.isOne(of: .leaseExpired, .parked, .discarded, .expired, .rerun)
+    if event.isOne(of: .leaseExpired, .parked, .discarded, .expired, .rerun, .skippedRecord, .requeued)
       || event.isOne(of: .delivered) && event.count > 1
     {
       return frontier(of: event.links.work).last
@@ -139,23 +165,27 @@ struct CausalGraph {
       return latest.rewind[event.place].flatMap { $0 > earlier ? $0 : nil }
     }
     if event.isOne(of: .failed), event.detail == .failure(.replaced) { return latest.replacement[event.place] }
-    if event.attempt != nil { return latest.write[Latest.Row(event)] }
+    if event.isOne(of: .skippedUnprocessed) { return latest.skip[event.lane] }
+    if event.commitsStagedRow { return latest.staged[Latest.StagedWrite(event)] }
+    if event.attempt != nil || event.resetsRow { return latest.write[Latest.Row(event)] }
     if event.isOne(of: .deduplicated, .skipped) { return latest.effect[event.subject] }
     return event.isOne(of: .locked) ? latest.lockExpiry[event.subject] : nil
   }
 
   private mutating func note(_ event: TraceEvent, at position: Int) {
     if event.isOne(of: .crashed, .wiped) { latest.crash[event.lane] = position }
+    if event.isOne(of: .skippedRecord) { latest.skip[event.lane] = position }
     if event.isOne(of: .rewound) { latest.rewind[event.place] = position }
     if event.isOne(of: .replacedRun) { latest.replacement[event.place] = position }
     if event.isOne(of: .lockExpired) { latest.lockExpiry[event.subject] = position }
     if event.isOne(of: .restarted), let crash = latest.crash[event.lane] {
       for work in trace[crash].links.interrupted { latest.start[work] = position }
     }
-    if event.writesRow { latest.write[Latest.Row(event)] = position }
+    if event.writesRow || event.resetsRow { latest.write[Latest.Row(event)] = position }
+    if event.isOne(of: .stagedRow) { latest.staged[Latest.StagedWrite(event)] = position }
     if event.isEffect { latest.effect[event.subject] = position }
     if let message = event.links.message {
-      if event.isOne(of: .called, .sent, .published, .storedAgain, .storedInvocation) {
+      if event.isOne(of: .called, .sent, .published, .storedAgain, .storedInvocation, .storedUncommitted) {
         latest.sending[message] = position
       }
       if event.isOne(of: .began, .journaled, .attached, .refusedAsBusy, .serverStoredStart) {

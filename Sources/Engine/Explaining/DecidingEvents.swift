@@ -39,7 +39,7 @@ struct DecidingEvents {
     let troubles = troubles.filter {
       !trace[$0.position].isOne(of: .retrying) || !counted.contains(trace[$0.position].site)
     }
-    return (effects + handover + rowAccesses + decisions + troubles + endings + loop + blocker + turns)
+    return (effects + handover + rowResets + rowAccesses + decisions + troubles + endings + loop + blocker + turns)
       .grouped { Identity(position: $0.position, role: $0.role) }.map { $0[0] }
   }
 
@@ -77,9 +77,9 @@ struct DecidingEvents {
       $0 == 0 || Series(trace[events.standing[$0]]) != Series(trace[events.standing[$0 - 1]])
     }.map { events.standing[$0] }
     let shown = reason == .rowCycles ? changes.prefix(3) : changes.suffix(isAboutRow ? 4 : 1)
-    let standing = shown.map { Link(position: $0, rank: isAboutRow ? .cause : .standingEffect) }
+    let standing = shown.map { Link(position: graph.origin(ofWrite: $0), rank: isAboutRow ? .cause : .standingEffect) }
     let start = ancestors.first { trace[$0].isOne(of: .started) && trace[$0].root == anomaly.origin?.root }
-    return [events.rival, anomaly.code == .ooo ? start : nil].compactMap { $0.map { Link(position: $0) } } + standing
+    return [events.rival.map(graph.origin), anomaly.code == .ooo ? start : nil].compactMap { $0.map { Link(position: $0) } } + standing
   }
 
   /// The message by which unfinished work has set off an effect that stays.
@@ -87,6 +87,19 @@ struct DecidingEvents {
     guard anomaly.code == .saga else { return [] }
     let path = graph.ancestors(of: events.standing, isDirect: true)
     return links(path.filter { trace[$0].isOne(of: .sent, .published) && isUnfinished($0) }.suffix(1), rank: .cause)
+  }
+
+  /// The last time that each row was forgotten, with the write that this undid and the step that then missed it.
+  private var rowResets: [Link] {
+    let resets = ancestors.filter { trace[$0].resetsRow }.grouped { Series(trace[$0]) }.compactMap { $0.last }
+    return resets.flatMap { reset -> [Link] in
+      let next = ancestors.first { graph.parents[$0].dependency == reset && trace[$0].attempt != nil }
+      let around = [graph.parents[reset].dependency, next].compactMap { $0 }
+      // A replay usually repairs a rollback.
+      let isRollback = trace[reset].isOne(of: .rowRolledBack)
+      return [Link(position: reset, rank: isRollback ? .cause : .essential)]
+        + around.map { Link(position: $0, rank: isRollback ? .context : .cause) }
+    }
   }
 
   /// The reads on which the anomaly's events rest, the guards that turned work away, and the writes that decided them.
@@ -151,8 +164,10 @@ struct DecidingEvents {
     if event.isOne(of: .lockExpired, .storedAgain, .redriven, .resumedRun, .rerun, .caught, .deadlinePassed) {
       return true
     }
+    if event.isOne(of: .requeued, .storedUncommitted) { return true }
     guard let unfinished, anomaly.code != .orphan else { return false }
     if event.isOne(of: .discarded, .expired, .passedOver, .timerMissed, .joinedRun, .serverStoredStart) { return true }
+    if event.isOne(of: .skippedRecord, .skippedUnprocessed, .abandoned) { return true }
     if event.isOne(of: .sentUnconfirmed) { return graph.isNeverStored(position) }
     if event.isOne(of: .called) {
       return event.links.isEarly && graph.receiver(of: event).map(unfinished.ids.contains) != false
@@ -231,7 +246,7 @@ struct DecidingEvents {
     // A restart also makes a channel redeliver, which has a link of its own.
     return (ancestors + [events.last].compactMap { $0 }).contains {
       graph.parents[$0].trigger == position && trace[$0].place == event.place && !trace[$0].isAboutRecord
-        && trace[$0].root != nil
+        && trace[$0].root != nil && !trace[$0].isOne(of: .abandoned)
     }
   }
 

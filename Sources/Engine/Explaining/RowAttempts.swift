@@ -74,7 +74,8 @@ extension TraceEvent {
 
   /// True if both trace events concern the same database row, or the same effect with the same key.
   package func isAbout(sameAs other: TraceEvent) -> Bool {
-    (subject, key) == (other.subject, other.key) && (place == other.place || isRowShared && other.isRowShared)
+    guard (subject, key) == (other.subject, other.key) else { return false }
+    return isRowInMemory ? lane == other.lane : place == other.place || isRowShared && other.isRowShared
   }
 
   package var subjectName: String? { if case .name(let name) = subject { name } else { nil } }

@@ -58,7 +58,7 @@ struct SurvivalEvents {
   var links: [Link] {
     // Where a sweep has started the work again, the redelivery before it has achieved nothing.
     let sweep = sweep
-    let restarts = (sweep.isEmpty ? redelivery : sweep) + retries + journal + server + outbox
+    let restarts = (sweep.isEmpty ? redelivery : sweep) + retries + journal + server + outbox + rowReset
     let guards = guards
     let turns = (restarts + guards + setbacks).reduce(into: [Link]()) { kept, link in
       if !kept.contains(where: { $0.position == link.position && $0.role == link.role }) { kept.append(link) }
@@ -123,6 +123,7 @@ struct SurvivalEvents {
       if let crash = faults.first(where: { $0 > start && trace[$0].links.interrupted.contains(work) }),
         let next = later.first(where: { $0 > crash })
       {
+        if trace[next].isOne(of: .abandoned) { return [link(start, .kept)] }
         let restart = trace.end(ofFault: crash).flatMap { $0 < next ? Link(position: $0) : nil }
         return [link(start, .kept), restart ?? link(next, .plain)]
       }
@@ -155,6 +156,16 @@ struct SurvivalEvents {
         faults.contains(where: { $0 < send })
       else { continue }
       return [link(write, .outbox(send: send)), link(send, .resumption)]
+    }
+    return []
+  }
+
+  /// The first write of the request that is rolled back or forgotten before the request ends.
+  private var rowReset: [Link] {
+    let writes = own.filter { trace[$0].writesRow }
+    for reset in 0..<(own.last ?? 0) where trace[reset].resetsRow {
+      guard let write = writes.last(where: { $0 < reset && trace[$0].isAbout(sameAs: trace[reset]) }) else { continue }
+      return [Link(position: write, rank: .cause), Link(position: reset)]
     }
     return []
   }
@@ -202,7 +213,7 @@ struct SurvivalEvents {
         || trace[$0].isOne(
           of: .compensating, .parked, .discarded, .expired, .suspended, .redriven, .resumedRun, .rerun, .stopped,
           .shortCircuited, .timerMissed, .caught, .deadlinePassed, .blockRestarted, .joinedRun, .refusedAsBusy,
-          .replacedRun)
+          .replacedRun, .skippedRecord, .skippedUnprocessed, .requeued, .abandoned)
     }
     let rollback = trace.firstIndex { $0.isOne(of: .rewound) }
     let election = faults.first.flatMap { fault in

@@ -53,10 +53,13 @@ extension TraceEvent {
   /// True for what a person is going to do, which the run does not know yet.
   var isIntention: Bool { isOne(of: .willBeAnswered, .willBeIgnored, .willBeAnsweredLate) }
   var changesState: Bool { isEffect || isOne(of: .movedRow) }
-  var writesRow: Bool { attempt != nil && isOne(of: .wrote, .movedRow) }
+  var writesRow: Bool { attempt != nil && isOne(of: .wrote, .movedRow, .stagedRow) }
+  /// True if a row goes back to an earlier state without a write.
+  package var resetsRow: Bool { isOne(of: .rowRolledBack, .rowLost, .rowExpired, .windowClosed) }
   /// True for what a channel does about a record for one consumer.
   var isAboutRecord: Bool {
     isOne(of: .delivered, .leaseExpired, .acknowledged, .parked, .discarded, .expired, .passedOver, .redriven)
+      || isOne(of: .skippedRecord, .skippedUnprocessed, .requeued)
   }
 
   package func isOne(of verbs: Verb...) -> Bool { verbs.contains { $0.tag == verb.tag } }

@@ -88,7 +88,7 @@ struct UnfinishedWork {
       return true
     }
     if crashes.contains(where: { $0 > last && trace[$0].links.interrupted.contains(id) }) { return true }
-    if steps.contains(where: { trace[$0].isOne(of: .compensating, .aborted) }) { return true }
+    if steps.contains(where: { trace[$0].isOne(of: .compensating, .aborted, .abandoned) }) { return true }
     if trace[last].isOne(of: .called, .waiting, .retrying, .blockedOnRow), !trace[last].links.isEarly { return true }
     return steps.contains { trace[$0].owner?.attempt == trace[last].owner?.attempt && leavesWorkOut(at: $0) }
   }

@@ -108,6 +108,7 @@ public struct RowStep: Sendable {
   public let field: NameID
   @NarrowPosition public private(set) var declared: Int?
   let initial: RowState
+  public let storage: RowStorage
   public let isRead: Bool
   /// True with `if: unchanged`.
   public let isConditional: Bool
@@ -119,7 +120,9 @@ public struct RowStep: Sendable {
     guard let access = step.row, let name = step.rowName else { return nil }
     (self.name, field, isRead, isConditional) = (name, access.field, step.readsRow, access.isConditional)
     initial = access.declared.map { graph.rows[$0].initial } ?? .missing
-    isLockedByWrites = access.declared != nil || locked.contains([graph[step.handler].node.index, name.index])
+    storage = access.declared.map(graph.storage) ?? .database
+    let isLocked = access.declared != nil || locked.contains([graph[step.handler].node.index, name.index])
+    isLockedByWrites = storage == .database && isLocked
     declared = access.declared
   }
 
@@ -215,12 +218,17 @@ public struct NodeRow: Sendable {
   /// True for a single instance that pulls records, and whose slots other triggers use too.
   let pullsBesideOtherWork: Bool
   let hasUntimedReliableCalls: Bool
+  let isJobWithRows: Bool
+  /// True for a stream job with a row that expires.
+  let hasWindows: Bool
   let rate: Rate?
 
   init(_ id: NodeID, in graph: Graph, hasUntimedReliableCalls: Bool) {
     self.hasUntimedReliableCalls = hasUntimedReliableCalls
     (kind, acknowledgement, rate) = (graph[id].kind, graph[id].acknowledgement, graph[id].admission.rate)
     hasAdmissionLimit = graph[id].admission.maxWaiting != nil || graph[id].admission.maxWait != nil || rate != nil
+    isJobWithRows = kind == .stream && !graph.rows(in: id).isEmpty
+    hasWindows = !graph.windows(of: id).isEmpty
     latency = graph[id].latency.typical
     startHandler = graph.startHandler(of: id)
     bootHandler = graph[id].handlers.first { graph[$0].triggers.contains(.boot) }
@@ -268,8 +276,10 @@ public final class ConsumerRow: Sendable {
     let isUnlimited = node.holdsNoThread && reader.concurrency == nil
     places = isUnlimited ? .max : (reader.concurrency ?? node.concurrency) * node.instances
     // A consumer can only join, refuse or replace if it looks at the next record while it works.
-    let lookahead = max(reader.prefetch, node.busy == .wait ? 0 : 1)
-    capacity = isUnlimited ? .max : places + lookahead * node.instances
+    let lookahead = max(reader.polls ? 0 : reader.prefetch, node.busy == .wait ? 0 : 1)
+    // A job with rows gets the first record of every partition: any may be the oldest, or overtake the others.
+    let heads = node.kind == .stream && !graph.rows(in: id).isEmpty ? graph[channel].partitions : 0
+    capacity = isUnlimited ? .max : max(heads, places + lookahead * node.instances)
   }
 }
 

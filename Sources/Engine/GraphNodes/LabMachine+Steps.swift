@@ -34,7 +34,7 @@ extension LabMachine {
     } ideal: {
       if case .ideal(let timer) = timer { .timer(timer) } else { misrouted() }
     } database: {
-      if case .node(.rowAge(let key)) = timer { $0.age(key, into: &$1) } else { misrouted() }
+      $0.fire(timer, into: &$1)
     }
   }
 

@@ -75,7 +75,8 @@ public enum Notice: Equatable, Sendable {
   case done(lease: UInt64)
   indirect case prefetched(Delivery)
   /// A consumer's connection has closed, with the leases of the records that it worked on and of those that it kept.
-  case closed(working: [UInt64], waiting: [UInt64])
+  /// `isOrderly`: it puts them all back, under `on_shutdown: requeue`.
+  case closed(working: [UInt64], waiting: [UInt64], isOrderly: Bool)
   /// A consumer takes records again, after an outage or after it was `full`.
   case available
   /// To the instance that has exceeded the hold of this delivery, under `on_timeout: stop`.

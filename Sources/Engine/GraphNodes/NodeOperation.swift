@@ -21,6 +21,8 @@ public enum NodeOperation: Equatable, Sendable {
   case owner(isAway: Bool)
   /// Tells a durable node that has just restarted that its code now differs at this step.
   case change(StepID)
+  /// Tells an instance that the `grace` of a deploy is over. It is killed next.
+  case shutDown
   case recover(RecoveryOperation)
   /// What a client or an operator asks of a machine of a log that runs alone.
   case log(Erased)
@@ -30,7 +32,7 @@ public enum NodeOperation: Equatable, Sendable {
     switch self {
     case .trigger(let root): root
     case .tick(let firing): firing.root
-    case .poison, .storeTwice, .startLate, .signal, .owner, .change, .recover, .log: nil
+    case .poison, .storeTwice, .startLate, .signal, .owner, .change, .shutDown, .recover, .log: nil
     }
   }
 }
@@ -51,6 +53,7 @@ extension NodeOperation: Fingerprintable {
     case .change(let step): fingerprinter.feed(7 | UInt64(step.raw) << 8)
     case .startLate(let node, _): fingerprinter.feed(6 | UInt64(node.raw) << 8)
     case .owner(let isAway): fingerprinter.feed(isAway ? 40 : 41 as UInt64)
+    case .shutDown: fingerprinter.feed(42 as UInt64)
     case .recover(let operation): fingerprinter.feed(operation)
     case .log(let operation): fingerprinter.feed(operation)
     case .storeTwice(let nth):

@@ -79,6 +79,8 @@ public struct ChannelMessage: Equatable, Sendable {
   /// An invocation's target; nil in a queue or topic.
   public var invocation: Invocation?
   public var isCompensation: Bool
+  /// True for the output of a transaction that is still open.
+  public var isUncommitted = false
   /// Which strand it came from.
   public var strand: StrandPath
   public var items: ItemPath
@@ -90,7 +92,7 @@ public struct ChannelMessage: Equatable, Sendable {
   var lineage: Lineage { Lineage(root: root, items: items) }
 
   /// The id that its sender gave it.
-  var sentID: UInt64 { effect?.record ?? id }
+  var sentID: UInt64 { isUncommitted ? id : effect?.record ?? id }
 
   public init(
     id: UInt64, channel: ChannelID, root: UInt64, path: UInt64, key: UInt64?, event: NameID?,
@@ -246,6 +248,7 @@ extension ChannelMessage: Fingerprintable {
     fingerprinter.feed(effect)
     fingerprinter.feed(invocation)
     fingerprinter.feed(isCompensation)
+    if isUncommitted { fingerprinter.feed(isUncommitted) }
     // Inverted, so that a session is never taken for a branch, which is also fed only where there is one.
     if session != 0 { fingerprinter.feed(~session) }
     if strand != .none { fingerprinter.feed(strand) }

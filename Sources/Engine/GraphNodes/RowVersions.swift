@@ -8,6 +8,8 @@ public struct RowVersions: Equatable, Sendable {
 
   public init() {}
 
+  var isEmpty: Bool { latest.count == 0 }
+
   subscript(_ row: UInt64) -> UInt64? { latest[row] }
 
   mutating func set(_ row: RowVersion) {

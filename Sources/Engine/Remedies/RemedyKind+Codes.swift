@@ -19,8 +19,9 @@ extension RemedyKind {
   private static func against(_ anomaly: AnomalyCode) -> [RemedyKind] {
     switch anomaly {
     case .diverge: [.recorded, .dedupWindow, .conditionalWrite, .lock, .isolation, .durable]
-    case .dup: [.key, .providerKeys, .lease, .dedupWindow, .transaction, .conditionalWrite, .lock, .idempotent]
-    case .lost: [.acknowledgement, .deadLetters, .retry, .retention, .reliable, .durable, .queue]
+    case .dup:
+      [.key, .providerKeys, .lease, .dedupWindow, .transaction, .conditionalWrite, .lock, .idempotent, .exactlyOnce]
+    case .lost: [.acknowledgement, .retryInPlace, .deadLetters, .retry, .retention, .reliable, .durable, .queue]
     case .ooo: [.version, .order]
     case .orphan: [.timeouts, .retry, .undo, .durable, .queue]
     case .overload: [.limit, .fewerRetries]

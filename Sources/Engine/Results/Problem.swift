@@ -39,6 +39,8 @@ public struct Problem: Sendable {
   public internal(set) var suppression: Suppression?
   /// The run of the search that shows it, with its index in `SearchReport.violations`.
   @Boxed public internal(set) var witness: (index: Int, violation: ViolationReport)? = nil
+  /// Set for HW115. Its run is of an edited design, and so is no `witness`.
+  @Boxed public internal(set) var harmfulDefault: HarmfulDefault? = nil
   /// The violations and the scenarios that report the same mistake, and so are not listed themselves.
   public internal(set) var merged: [Problem] = []
   /// An edit that makes its design pass. Set by `Report.problems`, like the next three.
@@ -70,6 +72,9 @@ public struct Problem: Sendable {
     if case .violation(let violation) = source { violation } else { merged.first?.violation }
   }
 
+  /// The violation whose run tells its story, in this design or with the defaults of real clients.
+  public var shownViolation: ViolationReport? { witness?.violation ?? harmfulDefault?.violation }
+
   /// The further violations that the run of `violation` shows.
   public var consequences: [ViolationReport] {
     Array(merged.compactMap(\.violation).dropFirst(diagnostic == nil ? 0 : 1))
@@ -79,14 +84,14 @@ public struct Problem: Sendable {
   public var budget: String? { code == "BUDGET" || code.hasPrefix("HW7") ? subject : nil }
 
   public var expectations: [String] { violation?.expectations ?? scenario?.violated ?? [] }
-  public var trace: [TraceEvent] { violation?.trace ?? scenario?.trace ?? [] }
+  public var trace: [TraceEvent] { (violation ?? harmfulDefault?.violation)?.trace ?? scenario?.trace ?? [] }
   public var run: RunSpecification? {
-    witness.map { RunSpecification($0.violation) } ?? scenario.map(RunSpecification.init)
+    witness.map { RunSpecification($0.violation) } ?? scenario.map(RunSpecification.init) ?? harmfulDefault?.run
   }
 
   /// Nil where no run shows any damage.
   public var cause: Cause? {
-    guard let scenario else { return witness?.violation.cause }
+    guard let scenario else { return shownViolation?.cause }
     let showsDamage = !scenario.outcome.isEmpty || !scenario.violated.isEmpty
     return showsDamage && scenario.unstruck.isEmpty ? scenario.faults.cause : nil
   }

@@ -16,6 +16,7 @@ extension GraphReport {
   public var unmergedProblems: [Problem] {
     var all = diagnostics.enumerated().map { problem(.file($1), $0, $1, subject: $1.message) }
     all += findings.enumerated().map { problem(.finding($1, evidence(ofFinding: $0)), $0, $1, subject: $1.subject) }
+    for harm in harmfulDefaults ?? [] { all[diagnostics.count + harm.finding].harmfulDefault = harm }
     all += scenarios.enumerated().filter { !$1.passed || !$1.violated.isEmpty }.map(problem)
     all += (search?.violations ?? []).enumerated().filter { $1.isEvidence != true }.map(problem)
     let located = all.compactMap(\.budget)

@@ -136,6 +136,10 @@ public struct GraphReport: Equatable, Codable, Sendable {
   public var limits: OutageLimits?
   /// What the runs of a check took for granted, as clauses. Optional, because stored parts lack it.
   public var assumptions: [String]?
+  /// The same for the defaults of real clients that no trial has decided; nil if there are none.
+  public var untriedDefaults: [String]?
+  /// In the order of their findings; nil if the check did not come to the trials.
+  public var harmfulDefaults: [HarmfulDefault]?
   /// True for a design out of infrastructure files. Optional, because stored parts of a check need not have it.
   public var isOnPlatform: Bool?
   /// What was read; nil for a graph file.
@@ -178,8 +182,10 @@ public struct GraphReport: Equatable, Codable, Sendable {
     return isOpen ? .inconclusive : .pass
   }
 
-  /// The `assumptions` that people are told: none beside a failure, which does not rest on them.
-  public func assumptions(failOn: Severity) -> [String] { verdict(failOn: failOn) == .fail ? [] : assumptions ?? [] }
+  /// The `assumes` line. A failure rests on no assumption, so beside one it has only what is still to be tried.
+  public func assumptions(failOn: Severity) -> [String] {
+    (verdict(failOn: failOn) == .fail ? [] : assumptions ?? []) + (untriedDefaults ?? [])
+  }
 
   /// True where something that was asked for was not done to its end, whatever else was found.
   public var isOpen: Bool {

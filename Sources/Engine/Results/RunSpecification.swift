@@ -13,6 +13,8 @@ public struct RunSpecification: Equatable, Codable, Sendable {
   public var seed: UInt64?
   public var isInterleaving = false
   public var savedRun: String?
+  /// The defaults of real clients that have to be written into the design first.
+  public var realDefaults: [DefaultName]?
 
   /// True for two triggers, 1 ms apart, in place of the usual number.
   package var isPair: Bool?

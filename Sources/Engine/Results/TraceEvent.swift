@@ -44,6 +44,8 @@ public struct TraceEvent: Equatable, Codable, Sendable {
     // Rows and locks
     case movedRow, rowCreated, rowAged, scanned, unserializable, deadlocked, booted
     case foundRow, missedRow, overwrote, writeRefused, blockedOnRow, stopped, locked, unlocked, lockExpired
+    // Rows that live in a node, or only for some time
+    case stagedRow, rowRolledBack, rowLost, rowExpired, windowClosed
     // Races
     case held, released
     // Calls
@@ -53,6 +55,8 @@ public struct TraceEvent: Equatable, Codable, Sendable {
     // Channels
     case storedInvocation, delivered, leaseExpired, acknowledged, parked, discarded, expired, storedAgain, passedOver,
       declined, sentUnconfirmed
+    // Client libraries
+    case skippedRecord, skippedUnprocessed, requeued, storedUncommitted, abandoned
     // Limits
     case shed, breakerOpened, breakerClosed, shortCircuited, cacheHit
     // Logs
@@ -160,6 +164,12 @@ public struct TraceEvent: Equatable, Codable, Sendable {
   public var attempt: UInt32?
   /// True if that row is declared, and so the same for all nodes.
   public var isRowShared = false
+  /// Of a failure: true if the row of its step lives in the node, so that no database is involved.
+  public var isRowInNode = false
+  /// True if each instance has its own copy of that row.
+  public var isRowInMemory = false
+  /// True for a write of a stream job that lasts from now on. The job has seen it since its `stagedRow` event.
+  public var commitsStagedRow = false
   /// The source location of the step, or else of the actor. Set in failure traces, for formats that link to it.
   public var span: SourceSpan?
 
@@ -175,7 +185,11 @@ public struct TraceEvent: Equatable, Codable, Sendable {
   public var kind: Kind {
     switch verb {
     case .wrote, .sent, .published, .did: if case .repeated = detail { .anomaly } else { .effect }
-    case .movedRow, .rowCreated: .effect
+    case .movedRow, .rowCreated, .stagedRow: .effect
+    case .rowRolledBack, .rowLost, .windowClosed: .failure
+    case .rowExpired: .timer
+    case .skippedRecord, .skippedUnprocessed, .abandoned: .anomaly
+    case .requeued, .storedUncommitted: .message
     case .parked, .discarded, .expired, .suspended, .outputAborted, .passedOver, .overwrote: .anomaly
     case .crashed, .wiped, .paused, .refusing, .slowed, .clockAhead, .poisoned, .storingTwice, .severed, .dropped,
       .duplicated, .delayed, .heldBack, .codeChanged:

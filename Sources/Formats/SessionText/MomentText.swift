@@ -90,6 +90,7 @@ public struct MomentText {
     // One long name must not push the states of all others off the screen.
     let column = places.map { displayWidth(graph.name(of: $0)) }.filter { $0 <= text.style.width * 2 / 5 }.max() ?? 0
     let edges = EdgeText(graph, moment)
+    let rows = moment.rows
     let logs = Dictionary(grouping: moment.logs, by: \.place)
     let anomalies = Dictionary(grouping: moment.anomalies, by: \.place)
     for place in places {
@@ -108,6 +109,7 @@ public struct MomentText {
       let troubles = anomalies[place]?.map { $0.sentence(times: text.style.glyphs == .ascii ? "x" : "×") } ?? []
       let state = (notes + copies + troubles).filter { !$0.isEmpty }.joined(separator: ", ")
       if graph.isOnPlatform { text.hanging(state, indent: column + 21) } else { text.line(state) }
+      for row in rows where row.owner.map(Edge.End.node) == place { text.line("  \(row.name): \(row.text)") }
       edges.write(from: place, to: &text)
     }
   }

@@ -11,7 +11,7 @@ extension WorkObservation {
       .rewound, .strandFailed, .aborted, .suspended, .attached, .compensating, .waiting, .timedOut, .signalled,
       .signalTaken, .effect, .deduplicated, .outdated, .read, .replied, .replyIgnored, .stored, .storedAgain,
       .delivered, .leaseExpired, .parked, .passedOver, .dropped, .expired, .row, .rowUpdated, .lock, .recovery,
-      .control:
+      .control, .client:
       true
     }
   }
@@ -25,7 +25,7 @@ extension WorkObservation {
       .checkpointStored, .outputAborted, .rewound, .strandFailed, .aborted, .suspended, .attached, .compensating,
       .waiting, .timedOut, .signalled, .signalTaken, .effect, .deduplicated, .outdated, .read, .replyIgnored, .stored,
       .storedAgain, .delivered, .leaseExpired, .parked, .passedOver, .dropped, .expired, .row, .rowUpdated, .lock,
-      .recovery, .control, .secondStart:
+      .recovery, .control, .secondStart, .client:
       false
     }
   }

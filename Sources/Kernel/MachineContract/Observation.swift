@@ -216,6 +216,9 @@ public enum WorkObservation: Equatable, Sendable {
   /// A timer in memory would have fired, and its node is down.
   case missed(TimerFiring)
 
+  // MARK: Clients
+  case client(ClientEvent)
+
   // MARK: Recovery
   case recovery(RecoveryEvent)
 }

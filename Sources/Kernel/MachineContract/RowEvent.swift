@@ -17,6 +17,10 @@ public struct RowEvent: Equatable, Sendable {
     case scanned
     /// The database aborts the transaction, which cannot be serialized or would close a cycle of waits.
     case unserializable, deadlocked
+    /// A stream job has written its state, and sees the new value. `wrote` follows with the checkpoint, if one comes.
+    case staged
+    /// A step of a stream job finds that the row's window has closed. `state` is what the row had until then.
+    case expired
   }
 
   public var unit: WorkUnit
@@ -32,7 +36,7 @@ public struct RowEvent: Equatable, Sendable {
   }
 }
 
-/// A change of a declared row that no step makes: it was created in its `initial` state, or has reached an age.
+/// A change of a declared row that no step makes: it was created, has reached an age, or has expired.
 public struct RowUpdate: Equatable, Sendable {
   /// A position in the design's `rows`.
   public var row: Int
@@ -42,8 +46,11 @@ public struct RowUpdate: Equatable, Sendable {
   public var state: Int32
   /// Zero for a new row.
   public var age: SimDuration
+  /// True if the row is back at `initial`. `state` is what it had until then, and `age` is its `expires`.
+  public var isExpiry: Bool
 
-  public init(row: Int, root: UInt64, items: ItemPath = .none, state: Int32, age: SimDuration) {
+  public init(row: Int, root: UInt64, items: ItemPath = .none, state: Int32, age: SimDuration, isExpiry: Bool = false) {
+    self.isExpiry = isExpiry
     (self.row, self.root, self.items, self.state, self.age) = (row, root, items, state, age)
   }
 

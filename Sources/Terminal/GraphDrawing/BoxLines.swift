@@ -17,6 +17,8 @@ public struct BoxLine: Hashable, Sendable {
   var policy = ""
   /// Of a call in a small box: without the space behind the arrow.
   var shortText: String?
+  /// On the lines of a row: the cells that its state can need during a run.
+  var reservedWidth = 0
 
   /// The line for a box that is narrower than its text. The figures of a timeout and of retries are never what is cut.
   func fitted(to width: Int, glyphs: GlyphSet) -> BoxLine {
@@ -44,8 +46,19 @@ extension Detail {
   func lines(of box: Diagram.Box) -> [BoxLine] {
     guard zoom > 0 else { return [] }
     return box.steps.enumerated().flatMap { position, step in
-      zoom == 1 ? summary(of: step, at: position, in: box) : lines(of: step, at: position, in: box)
+      if let slot = step.row { return lines(of: slot, named: step.object, at: position) }
+      return zoom == 1 ? summary(of: step, at: position, in: box) : lines(of: step, at: position, in: box)
     }
+  }
+
+  /// The lab writes the row's state over these.
+  private func lines(of slot: Diagram.RowSlot, named name: String, at position: Int) -> [BoxLine] {
+    var state = BoxLine(text: name, role: .step, step: position)
+    state.reservedWidth = BoxLine.gutter + width("\(name): \(slot.longestState)")
+    var keeping = BoxLine(text: "", role: .note, step: position)
+    let longest = slot.hasCheckpoint ? "checkpoint: \(slot.longestState)" : "no rollback"
+    keeping.reservedWidth = (zoom == 1 ? 0 : BoxLine.gutter) + width(longest)
+    return [state, keeping]
   }
 
   /// The text on a link; empty for none.

@@ -37,6 +37,16 @@ extension Diagram {
     var hasLink = false
     /// True for a call whose link leads to a box that is left out.
     public var callsHiddenBox = false
+    /// Set if this is no step, but the place for a row that lives in the node.
+    public var row: RowSlot?
+  }
+
+  /// The room in a box for the state of a row, and below it for what keeps that state.
+  public struct RowSlot: Hashable, Sendable {
+    /// In `Graph.rows`.
+    public let position: Int
+    let longestState: String
+    let hasCheckpoint: Bool
   }
 
   /// The lab's drawing of a graph: boxes have their steps, and links start at the steps that cause them.
@@ -61,7 +71,7 @@ extension Diagram {
         steps[steps.count - 1].hasLink = !own.isEmpty
       }
       if omitted > 0 { steps.append(Step(kind: .other, verb: "", object: "+\(omitted) more")) }
-      boxes[node.index].steps = steps
+      boxes[node.index].steps = steps + graph.rows(in: node).prefix(Self.mostRows).map { reader.slot(ofRow: $0) }
       boxes[node.index].instances = graph[node].instances
     }
     for box in boxes.indices {
@@ -71,6 +81,8 @@ extension Diagram {
 
   /// Beyond this, a box lists only the steps at which links start.
   private static let mostSteps = 12
+  /// The legend and the inspector have the others.
+  private static let mostRows = 3
 
   private func isLink(_ link: Link, of edge: Edge?) -> Bool {
     guard let edge, edge.from == boxes[link.from].id, edge.kind == link.kind else { return false }
@@ -107,6 +119,16 @@ private struct StepReader {
       }
     }
     return steps
+  }
+
+  func slot(ofRow position: Int) -> Diagram.Step {
+    let row = graph.rows[position]
+    var step = Diagram.Step(kind: .other, verb: "keeps", object: graph[row.name])
+    step.policy = row.expires.map { "expires after \($0.rounded)" } ?? ""
+    step.row = Diagram.RowSlot(
+      position: position, longestState: row.values.map(row.name).max { $0.count < $1.count } ?? "",
+      hasCheckpoint: graph.storage(ofRow: position) == .job && row.owner.map { graph[$0].state } == .rewound)
+    return step
   }
 
   private func step(_ id: StepID) -> Diagram.Step {

@@ -93,7 +93,7 @@ struct Detail: Sendable {
     var least = savings.contains(.cut) ? min(needed, 7) : needed
     if workRows > 0 {
       let isSaga = box.steps.contains(where: \.isUndoable)
-      let essential = lines.filter { $0.effect != nil || $0.role != .step || isSaga }
+      let essential = lines.filter { $0.effect != nil || $0.role != .step || $0.reservedWidth > 0 || isSaga }
       least = max(title, width(of: essential, in: box), box.numbersWidth > 0 ? Self.stateWidth : 6)
       needed = savings.contains(.brief) ? least : max(least, longest, Self.stateWidth)
     }
@@ -107,6 +107,7 @@ struct Detail: Sendable {
 
   private func width(of lines: [BoxLine], in box: Diagram.Box) -> Int {
     let widths = lines.map { line in
+      if line.reservedWidth > 0 { return line.reservedWidth }
       if zoom == 1, line.role != .step { return width(line.text) }
       // An effect keeps room for ` ×2`, and in a story for ` once`.
       let suffix = box.numbersWidth > 0 && box.steps[line.step].isGuarded ? 5 : 3

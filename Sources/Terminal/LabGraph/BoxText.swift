@@ -59,6 +59,7 @@ struct BoxText {
     }
     let progress = BoxProgress(of: shown, in: state)
     if progress != nil { markSteps(of: shown, in: lines) }
+    addRows(of: shown, in: lines)
     place(alarms, then: pressure.map { load in load.lines.map { .init($0, load.style ?? .plain) } } ?? [])
     if shown.kind == .group {
       addTeam(state.scene.places(in: box))
@@ -114,6 +115,19 @@ struct BoxText {
       }
       let prefix = isStep ? marks[step].glyph(state.glyphs) + " " : Self.gutter
       rows[row] = .init(prefix + piece.text, isStep && !isKept[row] ? marks[step].style : piece.style)
+    }
+  }
+
+  /// A crash must not cover the state that it has taken back.
+  private mutating func addRows(of box: Diagram.Box, in lines: ArraySlice<BoxLine>) {
+    for (row, line) in lines.enumerated() {
+      guard let slot = box.steps[line.step].row else { continue }
+      let words = state.rows.dropFirst(slot.position).first.map { RowWords(row: $0, glyphs: state.glyphs) }
+      let forms = line.role == .step ? words?.state : words?.keeping
+      // Without its row, the second line would seem to be about the step above.
+      let isAlone = line.role != .step && (row == 0 || lines[row - 1].step != line.step || !isKept[row - 1])
+      rows[row] = isAlone ? nil : forms?.first { [self] in fits($0.text) }
+      isKept[row] = rows[row] != nil
     }
   }
 

@@ -216,13 +216,14 @@ package struct GraphPane {
   private func rowStates(within width: Int) -> StyledLine {
     func line(showsAll: Bool) -> StyledLine {
       var line = StyledLine(pieces: [])
-      for row in state.moment.rows {
-        line.append("\(row.name):", .plain)
+      for row in state.rows {
+        let owner = row.owner.flatMap { showsAll ? " in \(state.graph[$0].name)" : nil } ?? ""
+        line.append("\(row.name)\(owner):", .plain)
         for name in showsAll ? row.states : [row.current] {
           let isCurrent = name == row.current
           line.append(isCurrent ? " [\(name)]" : " \(name)", isCurrent ? Style(.accent, bold: true) : Style(.muted))
         }
-        line.append((showsAll ? row.suffix : "") + "   ", Style(.muted))
+        line.append((showsAll ? row.suffix : "") + row.remark + "   ", Style(.muted))
       }
       return line
     }
@@ -252,8 +253,9 @@ package struct GraphPane {
 
   private var usedMarks: [StepMark] {
     guard let request = state.request, drawing.zoom > 0 else { return [] }
+    let ofRows = state.rows.filter { $0.owner != nil }.map { RowWords(row: $0, glyphs: glyphs).mark }
     return StepMark.allCases.filter { mark in
-      mark != .notReached && state.graph.stepIDs.contains { request.marks[$0] == mark }
+      ofRows.contains(mark) || mark != .notReached && state.graph.stepIDs.contains { request.marks[$0] == mark }
     }
   }
 

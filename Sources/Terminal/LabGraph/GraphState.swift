@@ -37,6 +37,7 @@ package final class GraphState {
   package var spinner: Unicode.Scalar?
   /// Read once a frame, because it takes a pass over the trace.
   private(set) lazy var stepsDoneOnce = moment.stepsDoneOnce
+  private(set) lazy var rows = moment.rows
 
   package init(
     _ graph: Graph, at moment: LabMoment, scene: GraphScene, look: GraphLook, glyphs: GlyphSet, selection: Edge.End

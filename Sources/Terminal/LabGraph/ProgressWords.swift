@@ -85,6 +85,9 @@ package struct ProgressWords {
 
   private func activity(of work: RequestProgress.Work) -> String {
     let positions = work.held.positions.filter { $0.wait != .branches }
+    if graph[work.node].onRestart == .abandon, positions.contains(where: { $0.wait == .person }) {
+      return "has stopped, and does not resume by itself"
+    }
     let waits = positions.compactMap(awaited).withoutRepeats
     guard waits.isEmpty else { return "waits for \(enumerated(waits, limit: 3))" }
     guard let position = positions.first, let step = position.step else {

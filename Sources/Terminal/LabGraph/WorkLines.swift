@@ -25,7 +25,8 @@ struct WorkLines {
     }.sorted { $0 < $1 }.map(\.position)
     var chosen = Array(ranked.prefix(rows))
     if rows > 0, let next = ranked.dropFirst(rows).first, all[next].role != .step {
-      if hasSpareRow { chosen.append(next) } else if all[next].role == .note { chosen[rows - 1] = next }
+      let isKey = all[next].role == .note && box.steps[all[next].step].row == nil
+      if hasSpareRow { chosen.append(next) } else if isKey { chosen[rows - 1] = next }
     }
     return chosen.sorted().map { all[$0] }
   }
@@ -34,6 +35,7 @@ struct WorkLines {
 
   /// Lower is more important. Nil for a step of a branch that was not taken, and for an uneventful call off the map.
   private func rank(of step: Diagram.Step) -> Int? {
+    if step.row != nil { return state.rows.isEmpty ? nil : 1 }
     guard let id = step.id else { return nil }
     let mark = state.request?.marks[id] ?? .notReached
     if step.effect != nil, story.effects.contains(step.effect) || state.stepsDoneOnce.contains(id) { return 0 }

@@ -47,6 +47,7 @@ public indirect enum AppEvent: Sendable {
   /// The run in which the user has picked this option is on the screen.
   case answered(String)
   case tried(TriedFix)
+  case ranDefault(DefaultRun)
   /// The check of the design with the previewed fix has finished.
   case fixChecked(GraphReport)
   /// The state of the background check, and its findings if they changed.
@@ -114,6 +115,8 @@ public indirect enum Command: Equatable, Sendable {
   case fixProblem(Int?)
   /// Searches for the edit that ends the problem of the story, and tries it.
   case findFix
+  /// Shows the run of the selected warning HW115.
+  case runDefault
   /// Runs the design without the pending edits beside this one.
   case compareWithFile
   /// Makes the decision card.

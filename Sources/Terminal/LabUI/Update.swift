@@ -58,6 +58,7 @@ extension AppState {
     case .rewoundToBreak: open(.menu(faultMenu()))
     case .answered(let name): showWhatFollows(name)
     case .tried(let fix): preview(fix)
+    case .ranDefault(let run): preview(run)
     case .fixChecked(let report): fixTally = ProblemTally(report, faults: 1)
     case .checking(let status, let found):
       problems.status = status

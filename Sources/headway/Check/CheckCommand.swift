@@ -1,5 +1,6 @@
 import ArgumentParser
 import Checking
+import DesignRules
 import Glibc
 import LabEngine
 import Primitives
@@ -88,7 +89,7 @@ struct CheckCommand: ParsableCommand {
     let line = ProgressLine(isSilent: output.quiet)
     let limit = WorkLimit(budget)
     let searched = check(designs, for: delivery.form, known: desk.known, limit, line, kept)
-    let checked = helped(searched, for: delivery.form, limit, line)
+    let checked = helped(searched, for: delivery.form, known: desk.known, limit, line)
     if watching.watch, !limit.hasStopped, !limit.hasCutHelp {
       for (path, design) in zip(designs, checked) { kept[path.path] = design }
     }
@@ -183,6 +184,7 @@ struct CheckCommand: ParsableCommand {
         if shard == nil {
           known?.markKnown(in: &report)
           guard budget == nil else { return Checked(report: report, loaded: loaded, awaitsHelp: true) }
+          tryDefaults(&report, of: loaded, known: known, crew: crews.faults, limit, line)
           explain(&report, of: loaded, for: form, limit, line)
         }
         // The graphs of ten thousand files are not held for nothing.
@@ -219,6 +221,18 @@ struct CheckCommand: ParsableCommand {
     return observer
   }
 
+  private func tryDefaults(
+    _ report: inout GraphReport, of loaded: LoadedGraph, known: Baseline?, crew: any Crew, _ limit: WorkLimit,
+    _ line: ProgressLine
+  ) {
+    let writesBaseline = baseline.writeBaseline != nil
+    let isRequired = rules.options.failsOnDefaults(failOn: verdict.failOn)
+    report.tryDefaultsAfterPass(of: loaded, options, known: known, acceptsFailures: writesBaseline, crew: crew) {
+      line.update("\(loaded.file): trying the defaults of real clients")
+      return limit.paceOfTrials(isRequired: isRequired)
+    }
+  }
+
   private func explain(
     _ report: inout GraphReport, of loaded: LoadedGraph, for form: Delivery.Form, _ limit: WorkLimit,
     _ line: ProgressLine
@@ -247,12 +261,17 @@ struct CheckCommand: ParsableCommand {
     }
   }
 
-  /// Under a budget, traces and advice wait until every design is checked, so that no format changes the verdict.
-  private func helped(_ all: [Checked?], for form: Delivery.Form, _ limit: WorkLimit, _ line: ProgressLine)
-    -> [Checked?]
-  {
-    crews(graphs: all.count).graphs.map(all.count) { position in
+  /// Under a budget, trials, traces and advice wait until every design is checked, so that they change no verdict.
+  private func helped(_ all: [Checked?], for form: Delivery.Form, known: Baseline?, _ limit: WorkLimit, _ line: ProgressLine) -> [Checked?] {
+    let workers = crews(graphs: all.count).graphs
+    let tried = workers.map(all.count) { position -> Checked? in
       guard var design = all[position], design.awaitsHelp, let loaded = design.loaded else { return all[position] }
+      // One trial at a time, so that a bound on states cuts at the same place every time.
+      tryDefaults(&design.report, of: loaded, known: known, crew: OneByOne(), limit, line)
+      return design
+    }
+    return workers.map(all.count) { position in
+      guard var design = tried[position], design.awaitsHelp, let loaded = design.loaded else { return tried[position] }
       explain(&design.report, of: loaded, for: form, limit, line)
       design.awaitsHelp = false
       return design

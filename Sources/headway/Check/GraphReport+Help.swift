@@ -34,7 +34,9 @@ extension GraphReport {
     case (.text, .full), (.sarif, _), (.junit, _), (.github, _), (.markdown, _):
       rest = Lab.advise(onCheck: &self, of: loaded, options.run, pace: pace)
     }
-    if delivery.format == .text || delivery.format == .sarif && loaded.isPatchQuotable {
+    // Only the user knows the real setting, so no edit is said to make such a check pass.
+    let failsOnDefault = problems.contains { $0.harmfulDefault != nil && $0.isOpen && $0.severity >= failOn }
+    if !failsOnDefault, delivery.format == .text || delivery.format == .sarif && loaded.isPatchQuotable {
       lookForFix(of: loaded, options, failOn: failOn, within: rest, pace: pace)
     }
     if delivery.format == .text { offerTolerances(of: loaded, options, pace: pace) }

@@ -59,7 +59,10 @@ struct LintCommand: ParsableCommand {
       switch GraphInput.read(path, among: names) {
       case .unreadable(let unreadable): report.graphs.append(unreadable)
       case .text(let bytes, let file):
-        report.graphs.append(Lab.lint(GraphInput.load(bytes, file: file, from: path), options))
+        let loaded = GraphInput.load(bytes, file: file, from: path)
+        var graph = Lab.lint(loaded, options)
+        if !loaded.isImported { graph.untriedDefaults = loaded.untriedDefaults }
+        report.graphs.append(graph)
       }
     }
     if strictness.strict { report.makeStrict() }

@@ -60,6 +60,11 @@ struct MergeCommand: ParsableCommand {
       var graph = joined
       if let loaded {
         parts.order.baseline?.markKnown(in: &graph)
+        let limit = WorkLimit(nil)
+        graph.tryDefaultsAfterPass(
+          of: loaded, options, known: parts.order.baseline, crew: Workers(jobs: Workers.processors),
+          pace: limit.paceOfHelp)
+        if limit.hasCutHelp { report.isComplete = false }
         graph.addTraces(for: delivery.form, of: loaded, options.run, pace: WorkLimit(nil).paceOfHelp)
         let hasFailed = graph.verdict(failOn: parts.order.failOn) == .fail
         if delivery.form.printsLimits(ofFailure: hasFailed) {

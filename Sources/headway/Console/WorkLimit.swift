@@ -59,6 +59,13 @@ final class WorkLimit: Sendable {
     }
   }
 
+  /// For the trials of defaults. If the exit code depends on them, to stop them leaves the result incomplete.
+  func paceOfTrials(isRequired: Bool) -> Pace {
+    let pace = paceOfHelp()
+    if isRequired, pace == .stop { account.withLock { $0.hasStopped = true } }
+    return pace
+  }
+
   /// For the traces of failures. They may overrun the budget a little, so that a check that was stopped still explains
   /// the first things that it found.
   func paceOfTraces() -> Pace {

@@ -38,6 +38,9 @@ struct LabDesign: Sendable {
     if !report.labProblems.contains(where: { $0.severity == .error }) {
       report.measureLimits(of: loaded, options) { work.pace("checking: outage limits") }
     }
+    report.tryDefaultsAfterPass(of: loaded, checking, known: nil, crew: SideWork.crew) {
+      work.pace("checking: the defaults of real clients")
+    }
     return report
   }
 

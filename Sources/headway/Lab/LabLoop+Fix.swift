@@ -54,7 +54,7 @@ extension LabLoop {
     -> ProblemFix?
   {
     FixSearch.fix(
-      for: problem, in: report, of: design.loaded, design.fixRequest, crew: SideWork.crew,
+      for: problem, in: report.withoutDefaultTrials, of: design.loaded, design.fixRequest, crew: SideWork.crew,
       pace: pace("looking for a fix", work))
   }
 

@@ -87,6 +87,14 @@ extension LabLoop {
     show(plan, finding: .anomaly(violation.code, subject: violation.subject))
   }
 
+  func runDefault() {
+    guard let harm = state.problemOfStory?.harmfulDefault else { return }
+    begin("running with \(harm.words)") { [design] _ in
+      let run = DefaultRun(harm, of: design.loaded, seed: design.options.seed)
+      return .event(run.map(AppEvent.ranDefault) ?? .failed("the run of this warning cannot be repeated"))
+    }
+  }
+
   func show(_ run: RunSpecification, finding: Riddle?) {
     guard var plan = session.plan(of: run) else { return handle(.failed("cannot parse the faults of this run")) }
     // Under such a name, it is not listed among the user's own runs.

@@ -234,7 +234,7 @@ final class LabLoop {
     case .showWitness(let witness): return show(witness)
     case .showScenario(let position): return show(plan(at: position), finding: nil)
     case .explain, .check, .study, .showFinding, .shrink, .saveRegression, .letGo, .listCounterparts, .openBeside,
-      .export:
+      .export, .runDefault:
       return performBeside(command)
     case .lesson(let wish): return carryOut(wish)
     case .change(let command): return carryOut(command)
@@ -390,6 +390,7 @@ final class LabLoop {
       if let studied { return handle(.studied(studied)) }
       begin("searching under load") { design.study(session.graph, $0) }
     case .showFinding(let position): showFinding(position)
+    case .runDefault: runDefault()
     case .shrink:
       begin("shrinking this run") { work in
         var copy = session

@@ -155,7 +155,10 @@ struct RecordCommand: ParsableCommand {
     if let view { state.switchView(to: view) }
     if check {
       let options = CheckOptions(run: request.options, rules: RuleArguments.ofProject)
-      let report = Lab.check(request.loaded, options, crew: SideWork.crew) { _ in
+      var report = Lab.check(request.loaded, options, crew: SideWork.crew) { _ in
+        Interruption.signal == nil ? .goOn : .stop
+      }
+      report.tryDefaultsAfterPass(of: request.loaded, options, known: nil, crew: SideWork.crew) {
         Interruption.signal == nil ? .goOn : .stop
       }
       _ = update(&state, .listed(report))

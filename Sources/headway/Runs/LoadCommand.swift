@@ -1,4 +1,5 @@
 import ArgumentParser
+import Checking
 import LabEngine
 import ProgressGraph
 import Remedies
@@ -56,6 +57,9 @@ struct LoadCommand: ParsableCommand {
   @OptionGroup(title: "Output") var output: DataOptions
 
   func run() throws {
+    guard changes.realDefaults.isEmpty else {
+      throw CommandFailure(message: "`load` takes no `--with NODE.KEY=default`: state the key in the file", status: 64)
+    }
     var files = TakenFiles(reading: [path])
     let delivery = try Delivery(to: output.place, sparing: &files)
     let request = try RunRequest(
@@ -64,7 +68,7 @@ struct LoadCommand: ParsableCommand {
     var question = LoadQuestion(engine.run)
     (question.at, question.faults) = (at, request.plan.faults.suffix(fault.count))
     question.shape = scenario == nil ? nil : request.plan.load
-    question.changes = changes.asked
+    question.changes = changes.remedies
     if let obstacle = question.obstacle(in: graph) { throw CommandFailure.cannot(obstacle) }
 
     let (line, limit) = (ProgressLine(isSilent: output.place.quiet), WorkLimit(budget))
@@ -105,32 +109,53 @@ extension LoadStudy.Part {
 
 /// The `--with` option: changes to a design's settings that apply to this command only, without editing the file.
 struct ChangeOptions: ParsableArguments {
+  enum Setting {
+    case remedy(LoadRemedy)
+    case realDefault(DefaultName)
+
+    var written: String {
+      switch self {
+      case .remedy(let remedy): remedy.written
+      case .realDefault(let name): name.written
+      }
+    }
+  }
+
   @Option(
     name: .customLong("with"),
-    help: ArgumentHelp("Try a remedy for overload without editing the file. Repeatable.", valueName: "node.key=value"),
+    help: ArgumentHelp("Try a remedy for overload, or the default of a warning HW115, without editing the file. Repeatable.", valueName: "node.key=value"),
     transform: Self.parse)
-  var asked: [LoadRemedy] = []
+  var asked: [Setting] = []
+
+  var remedies: [LoadRemedy] { asked.compactMap { if case .remedy(let remedy) = $0 { remedy } else { nil } } }
+  var realDefaults: [DefaultName] { asked.compactMap { if case .realDefault(let name) = $0 { name } else { nil } } }
 
   /// The design with the `--with` changes applied to its text. If they make it invalid, its diagnostics say why.
   func applied(to loaded: LoadedGraph) throws(CommandFailure) -> LoadedGraph {
     guard let graph = loaded.graph else { return loaded }
-    if let unknown = asked.first(where: { graph.node(named: $0.node) == nil }) {
+    if let unknown = remedies.first(where: { graph.node(named: $0.node) == nil }) {
       let nearest = nearestWord(to: unknown.node, among: graph.nodes.map(\.name)).map { "; did you mean `\($0)`?" }
       throw CommandFailure(message: "`--with`: no node is named `\(unknown.node)`\(nearest ?? "")", status: 64)
     }
-    guard let changed = loaded.with(asked) else {
+    guard let real = loaded.withRealDefaults(realDefaults) else {
+      let open = loaded.openDefaultNames.map { "`\($0.node).\($0.key)`" }
+      let known = open.isEmpty ? "it leaves none open" : "it leaves open \(enumerated(open, limit: 6))"
+      throw CommandFailure(message: "`--with`: the file has no such default of a real client; \(known)", status: 64)
+    }
+    guard let changed = real.with(remedies) else {
       throw CommandFailure.cannot("`--with` cannot place its setting in '\(loaded.file)'; write it in the file instead")
     }
     return changed
   }
 
-  @Sendable private static func parse(_ text: String) throws -> LoadRemedy {
+  @Sendable private static func parse(_ text: String) throws -> Setting {
+    if let name = DefaultName(text) { return .realDefault(name) }
     guard let remedy = LoadRemedy(text) else {
       throw ValidationError(
         "A node, a dot, and one of `max_waiting=20`, `max_wait=1s`, `concurrency=8`, `retry_budget=10%`, "
-          + "`breaker=5s`, `retry=0` and `jitter=full`.")
+          + "`breaker=5s`, `retry=0` and `jitter=full`; or `KEY=default`, as HW115 prints it.")
     }
-    return remedy
+    return .remedy(remedy)
   }
 }
 

@@ -99,6 +99,26 @@ import Testing
     #expect(!lab.screen.text.contains("? pay is called twice"))
   }
 
+  @Test func `the run of a real client's default plays, and writes nothing`() throws {
+    let design = """
+      channels:
+        mails: {product: rabbitmq, counts: all, dlq: true, redrive: operations}
+      nodes:
+        web: {kind: client, do: [{call: shop}]}
+        shop: {do: [{send: mails}]}
+        mailer: {trigger: mails, do: [{effect: receipt, key: order_id}]}
+      expect: {once: [receipt]}
+      """
+    try folder.write("shop.yaml", design)
+    let lab = try open()
+    try lab.show("passes as written", "! shop: fails with")
+    try lab.show("HW115", "Enter show its run", after: Self.down)
+    try lab.show("PASS, shown with await: false", "shop sends to mails, without waiting", after: "\r")
+    try lab.show("step 0/", "shown with await: false", after: "\rg")
+    try lab.show("Enter show its run", after: "\u{1B}")
+    #expect(TextFile.read(folder.url.path + "/shop.yaml") == design)
+  }
+
   // MARK: Following the file
 
   @Test(arguments: [true, false])

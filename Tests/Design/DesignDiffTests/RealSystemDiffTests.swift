@@ -29,6 +29,8 @@ import Testing
     (WorkerDesign(reader: "%"), "batch", "2", "9", "batches of 9"),
     (reader, "window", "1s", "5s", "longer batch window"),
     (reader, "partial", "rest", "all", "returns more"),
+    (reader, "on_error", "skip", "skip_rest", "the rest of its batch"),
+    (durable, "on_restart", "resume", "abandon", "abandons"),
     (reader, "commit", "batch", "5s", "commits"),
     (reader, "max_deliveries", "9", "2", "less often"),
     (reader, "dlq", "true", "false", "no longer dead-letters"),

@@ -23,15 +23,16 @@ struct TraceClaim {
     case .repeated, .differentKeys, .repeatedForValue, .staleWrite:
       graph.steps.contains { $0.verb.ownEffect.map { graph[$0] } == subject }
     case .sentTwice, .recordGone, .outputLost, .recordKept, .notAcknowledged, .deadLetter, .storedOutOfOrder,
-      .staleRead, .unconfirmed:
+      .staleRead, .unconfirmed, .recordSkipped:
       graph.channels.contains { $0.name == subject }
     case .calledTwice, .journalLost, .timerLost, .repliedEarly, .notAwaited, .runShared, .requestFailed,
       .requestTimedOut, .unfinished, .abandoned, .triggerKept, .waiting, .suspended, .partlyDone, .runAborted,
       .callFailed, .replyIgnored, .signalUnused, .decidedTwice, .skipped, .lockHeld, .restSkipped, .omitted,
-      .swallowed, .notRiddenOut:
+      .swallowed, .notRiddenOut, .notResumed:
       graph.nodes.contains { $0.name == subject }
     case .parkedAgain: (graph.channels.map(\.name) + graph.nodes.map(\.name)).contains(subject)
-    case .rowStuck, .rowCycles, .outOfRange: graph.rows.contains { graph[$0.name] == account.row }
+    case .rowStuck, .rowCycles, .outOfRange, .rowExpired, .rowNotInMemory:
+      graph.rows.contains { graph[$0.name] == account.row }
     case .forbiddenEffect: graph.expectations.forbidden.contains { graph[$0] == subject }
     case .consequenceMissing, .preconditionMissing, .contradiction: !graph.expectations.implies.isEmpty
     case .keyShared, .groupSplit, .overwritten, .parkedBehind, .bothExclusive, .endless, .overloaded: true
@@ -51,7 +52,7 @@ struct TraceClaim {
     case .skipped, .restSkipped, .omitted:
       trace.contains { [.stopped, .foundRow, .missedRow, .writeRefused, .chose].contains($0.verb) }
     case .differentKeys: isRepeated && Set(applications.map(\.key)).count > 1
-    case .recordGone:
+    case .recordGone, .recordSkipped:
       has(.acknowledged, by: worker) || has(.discarded) || has(.expired) || has(.passedOver) || has(.parked)
         || trace.contains { $0.verb == .crashed || $0.verb == .wiped }
     case .outputLost: !applications.contains { $0.isBy(worker) && $0.root == root }
@@ -68,7 +69,7 @@ struct TraceClaim {
     case .abandoned: has(.aborted, by: subject) || has(.gaveUp, by: subject)
     case .recordKept: !own.contains { $0.verb == .acknowledged && $0.isBy(worker) && $0.subject == .name(subject) }
     case .notAcknowledged: has(.leaseExpired)
-    case .triggerKept: has(.journaled) || has(.storedInvocation) || has(.durableTimerFired) || has(.began)
+    case .triggerKept, .notResumed: has(.journaled) || has(.storedInvocation) || has(.durableTimerFired) || has(.began)
     case .waiting: !account.waits.isEmpty
     case .deadLetter: has(.parked, by: subject)
     case .suspended: has(.suspended, by: subject)
@@ -88,6 +89,7 @@ struct TraceClaim {
     case .endless, .overloaded: !trace.isEmpty
     case .unconfirmed: !applications.contains { $0.root == root }
     case .rowStuck, .rowCycles, .outOfRange: account.state.map(wasReached) == true
+    case .rowExpired, .rowNotInMemory: trace.contains { $0.subject == account.row.map { .name($0) } }
     case .forbiddenEffect: !applications.isEmpty
     case .consequenceMissing, .preconditionMissing, .contradiction:
       account.history?.last(where: { !$0.hasPrefix("(") }).map(wasReached) != false

@@ -150,7 +150,7 @@ import Testing
       ("rows", { $0.rows = [RowVersion(row: 1, version: 1)] }),
       ("messages", { $0.messages = [Self.message()] }), ("answersAtCommit", { $0.answersAtCommit = true }),
       ("isStopped", { $0.isStopped = true }), ("snapshot", { $0.snapshot = [row] }),
-      ("answer", { $0.answer = NameID(2) }),
+      ("answer", { $0.answer = NameID(2) }), ("writes", { $0.writes = [Self.staged] }),
       ("readRows", { ($0.snapshot, $0.readRows) = ([row], [1]) }),
     ] as [(String, (inout Unit.Buffer) -> Void)] {
       var buffer = Unit.Buffer(step: nil)
@@ -182,6 +182,10 @@ import Testing
 
   private static let effect = AppliedEffect(
     unit: work, step: StepID(1), name: NameID(1), key: 1, isCompensation: false)
+
+  private static let staged = StagedWrite(
+    row: StoredRow(key: 1, declared: 0, state: .found),
+    event: RowEvent(.wrote, unit: work, step: StepID(1), attempt: 0), expiredState: nil)
 
   private static func processed(lease: UInt64?) -> Epoch.Processed {
     Epoch.Processed(work: work, position: place, lease: lease)
@@ -238,6 +242,10 @@ import Testing
       ("guards", changed { $0.guards[StepID(0)].saved = 0 }),
       ("guards, breaker", changed { $0.guards[StepID(0)].circuit = .open }),
       ("guards, cache", changed { $0.guards[StepID(0)].cached = KeySet() }),
+      ("memory", changed { $0.memory.set(Self.staged.row) }), ("clock", changed { $0.job.clock.latest = 1 }),
+      ("clock, late records", changed { $0.job.clock.firstOnTime = 1 }),
+      ("database, append times", changed { $0.database.rows.absorb(AppendTimes.Entry.aged(row: 0).write(1)) }),
+      ("epoch, writes", changed { $0.job.epoch.take(Unit.Buffer(step: nil, writes: [Self.staged])) }),
       ("epoch, keys", changed { $0.job.epoch.keys = [1] }),
       ("epoch, rows", changed { $0.job.epoch.rows = [RowVersion(row: 1, version: 1)] }),
       ("epoch, messages", changed { $0.job.epoch.messages = [Self.message()] }),
@@ -320,7 +328,7 @@ import Testing
     ]
     #expect(unfed.allSatisfy { $0.fingerprint == plain.fingerprint })
     let constant = ["deployment", "channel", "settings", "consumers"]
-    let fromLog = ["deadLetters", "redrives", "history"]
+    let fromLog = ["deadLetters", "redrives", "history", "uncommittedPartitions"]
     #expect(
       Set(Self.fields(of: plain, parts: ["consumerStates"]))
         == Set(fed + constant + fromLog + ["nextLease", "heldInBatch", "storedCount", "prefetching"]))
@@ -386,6 +394,7 @@ import Testing
       ("key", Self.message { $0.key = 1 }), ("event", Self.message { $0.event = NameID(1) }),
       ("effect", Self.message { $0.effect = effect }), ("invocation", Self.message { $0.invocation = invocation }),
       ("isCompensation", Self.message { $0.isCompensation = true }),
+      ("isUncommitted", Self.message { $0.isUncommitted = true }),
       ("strand", Self.message { $0.strand = StrandPath.none.appending(0) }),
       ("items", Self.message { $0.items = ItemPath(raw: 1) }),
       ("replyTo", Self.message { $0.replyTo = ReplyAddress(node: NodeID(1), name: NameID(1)) }),

@@ -136,7 +136,7 @@ import Testing
       case .blocked: outcome.clients[client].hasWaited = true
       case .unserializable, .deadlocked: outcome.clients[client].end = "aborted"
       case .wrote: outcome.rows[graph[name]] = word
-      case .locked, .stale, .scanned: break
+      case .locked, .stale, .scanned, .staged, .expired: break
       }
     default: break
     }

@@ -18,7 +18,7 @@ import Testing
       let names = unused.compactMap { $0.split(separator: " ").last }
       let texts = [
         RandomRun.text(seed: seed), RandomStates.text(seed: seed), RandomItems.text(seed: seed),
-        RandomBlocks.text(seed: seed),
+        RandomBlocks.text(seed: seed), RandomJob(seed: seed).text, RandomClients.text(seed: seed),
       ]
       for text in texts {
         if names.contains(where: { name in text.withCString { strstr($0, "\(name):") != nil } }) { keys.add(text) }

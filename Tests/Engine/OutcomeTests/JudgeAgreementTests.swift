@@ -116,6 +116,18 @@ import Testing
     #expect(results.isSuperset(of: [.done, .parked, .partial]))
   }
 
+  @Test func `both judges agree on what a client library skips or abandons`() {
+    var results: Set<RequestResult> = []
+    Law.check(Sweep.designs(1_000, small: 100), minimumPercent: 90) { seed in
+      let run = try RandomRun(seed: seed, design: RandomClients.text(seed: seed))
+      guard let verdicts = Verdicts(run) else { return .skipped("the run is too long") }
+      run.record(verdicts.disagreements + verdicts.resultDisagreements)
+      results.formUnion(verdicts.requests.map(\.result))
+      return .checked
+    }
+    #expect(results.isSuperset(of: [.done, .parked, .partial, .lost]))
+  }
+
   @Test func `tolerating one effect changes no expectation about another`() {
     var changed = 0
     Law.check(Self.fewerSeeds, minimumPercent: 20) { seed in

@@ -31,7 +31,7 @@ import Tracing
         #expect(before.filter { index.excludes($0, step) || index.neverFollows(step, $0) } == [], note)
         #expect(steps.filter { index.precedes($0, step) && !before.contains($0) } == [], note)
       }
-      if !run.hasStandIn { #expect(run.duplicates == [], note) }
+      #expect(Set(run.duplicates) == run.repeatedByFallback, note)
       return .checked
     }
   }
@@ -146,12 +146,23 @@ private struct Run {
   let index: GraphIndex
   /// In the order of the run.
   private(set) var begun: [StepID] = []
-  private(set) var effects: [String] = []
+  private var applied: [AppliedEffect] = []
   /// The subjects of the judge's DUP anomalies.
   let duplicates: [String]
 
-  /// True if an effect in a block and one in its `on_error` have both begun. Under one name, they are one effect.
-  var hasStandIn: Bool { begun.contains { step in begun.contains { index.standsIn(step, for: $0) } } }
+  var effects: [String] { applied.map { index.graph[$0.name] } }
+
+  /// The effects that happened both in a block and in its `on_error`. That is `DUP` (docs/judge.md#blocks).
+  var repeatedByFallback: Set<String> {
+    let graph = index.graph
+    let repeats = applied.filter { effect in
+      let catchers = graph.blocks(around: effect.step).filter { $0.kind == .fallback }.map(\.owner)
+      return applied.contains {
+        $0.name == effect.name && graph.bodies(around: $0.step).contains(where: catchers.contains)
+      }
+    }
+    return Set(repeats.map { graph[$0.name] })
+  }
 
   static func graph(_ text: String) throws -> Graph {
     let loaded = Lab.load(Array(text.utf8), file: "design.yaml")
@@ -166,7 +177,7 @@ private struct Run {
     while execution.advance() != nil {
       for case .observed(_, .work(let event)) in execution.simulator.events {
         if case .began(_, let step) = event { begun.append(step) }
-        if case .effect(let effect) = event { effects.append(deployment.graph[effect.name]) }
+        if case .effect(let effect) = event { applied.append(effect) }
       }
     }
     self.text = "\(text)seed \(seed)"

@@ -88,6 +88,8 @@ struct OutcomeTable {
   /// In the order in which they happened.
   private(set) var effects: [AppliedEffect] = []
   private(set) var writes: [RowEvent] = []
+  /// Each has the position in `writes` of the next write.
+  private(set) var expiries: [(update: RowUpdate, position: Int)] = []
   /// Those of other items too.
   private(set) var allEffects: [AppliedEffect] = []
   private(set) var allWrites: [RowEvent] = []
@@ -125,6 +127,7 @@ struct OutcomeTable {
     }
     guard case .work(let event) = observation else { return }
     if case .row(let access) = event, access.outcome == .wrote { allWrites.append(access) }
+    if case .rowUpdated(let update) = event, update.isExpiry { expiries.append((update, writes.count)) }
     // A broker that restarts announces its records again.
     if case .effect(let effect) = event, effect.record == nil || !allEffects.map(\.record).contains(effect.record) {
       allEffects.append(effect)

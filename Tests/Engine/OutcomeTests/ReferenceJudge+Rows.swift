@@ -6,27 +6,53 @@ import ProgressGraph
 ///
 /// The states are computed from the writes of the design, and not taken from the run.
 extension ReferenceJudge {
-  /// The triggers that have one value of the rows' field.
-  private var values: [[UInt64]] {
+  /// The triggers that have one value of the first row's field.
+  private var values: [[UInt64]] { values(of: graph.rows[0].field) }
+
+  private func values(of field: NameID) -> [[UInt64]] {
     let triggers = table.entries.filter { !graph[$0.handler].isFiredByTimer && !graph[$0.handler].isRepair }.map(\.root)
-    return sharedFields.contains(graph.rows[0].field) ? [triggers] : triggers.map { [$0] }
+    return sharedFields.contains(field) ? [triggers] : triggers.map { [$0] }
   }
 
-  /// The row's state after each commit, starting with the initial one.
-  private func states(of row: Int, _ roots: [UInt64]) -> [RowState] {
-    let writes = table.writes.filter { graph[$0.step].row?.declared == row && roots.contains($0.unit.root) }
-    return writes.reduce(into: [graph.rows[row].initial]) { states, write in
+  /// The row's state after each commit, starting with the initial one. A write after an expiry begins another life.
+  private func lives(of row: Int, _ roots: [UInt64]) -> [[RowState]] {
+    let declared = graph.rows[row]
+    let expiries = table.expiries.filter { $0.update.row == row && roots.contains($0.update.root) }.map(\.position)
+    var earlier: [[RowState]] = []
+    var states = [declared.initial]
+    var hasExpired = false
+    for (position, write) in table.writes.enumerated() {
+      if expiries.contains(position) { hasExpired = true }
+      guard graph[write.step].row?.declared == row, roots.contains(write.unit.root) else { continue }
+      if hasExpired {
+        earlier.append(states)
+        states = [declared.initial]
+        hasExpired = false
+      }
       switch graph[write.step].row?.change {
       case .set(let state): states.append(state)
+      // No event says when a row in memory is reset. `ReferenceJob` checks those values.
+      case .add where declared.isInMemory: states.append(RowState(raw: write.state))
       case .add(let amount): states.append(RowState(raw: states[states.count - 1].raw + amount))
       case .keep, nil: break
       }
     }
+    return earlier + [states]
+  }
+
+  private func isBroken(_ entry: Expectations.Implication, _ roots: [UInt64]) -> Bool {
+    guard holdsInSomeLife(entry.condition, roots) else { return false }
+    return entry.isNegated ? holdsInSomeLife(entry.consequence, roots) : !holds(entry.consequence, roots)
+  }
+
+  private func holdsInSomeLife(_ term: Expectations.Term, _ roots: [UInt64]) -> Bool {
+    guard case .row(let row, let listed) = term else { return holds(term, roots) }
+    return lives(of: row, roots).compactMap(\.last).contains(where: listed.contains)
   }
 
   private func holds(_ term: Expectations.Term, _ roots: [UInt64]) -> Bool {
     switch term {
-    case .row(let row, let listed): states(of: row, roots).last.map(listed.contains) == true
+    case .row(let row, let listed): lives(of: row, roots).last?.last.map(listed.contains) == true
     case .effect(let name): roots.contains { happened(name, $0) }
     case .signal(let name): table.moments.all.joined().contains { $0.name == name && roots.contains($0.unit.root) }
     }
@@ -36,8 +62,8 @@ extension ReferenceJudge {
     var all: [String: [Violation]] = [:]
     for (position, row) in graph.rows.enumerated() {
       guard let range = row.range else { continue }
-      all["range \(graph[row.name])"] = values.filter {
-        !states(of: position, $0).allSatisfy { range.contains($0.raw) }
+      all["range \(graph[row.name])"] = values(of: row.field).filter {
+        !lives(of: position, $0).joined().allSatisfy { range.contains($0.raw) }
       }
       .map { _ in Violation(reason: "out of range") }
     }
@@ -48,7 +74,7 @@ extension ReferenceJudge {
     }
     for entry in graph.expectations.implies {
       all["implies \(graph.text(of: entry))"] = values.filter {
-        holds(entry.condition, $0) && holds(entry.consequence, $0) == entry.isNegated
+        isBroken(entry, $0)
       }.map { Violation(reason: "broken", excuse: entry.isNegated ? nil : excuse(ofUnfinished: $0)) }
     }
     for name in graph.expectations.once {
@@ -79,7 +105,7 @@ extension ReferenceJudge {
   private func hasEndedRows(_ roots: [UInt64]) -> Bool {
     graph.expectations.ends.allSatisfy { holds(.row($0.row, $0.states + [.missing]), roots) }
       && graph.expectations.implies.allSatisfy {
-        $0.isNegated || !holds($0.condition, roots) || holds($0.consequence, roots)
+        $0.isNegated || !isBroken($0, roots)
       }
   }
 

@@ -18,10 +18,9 @@ import Testing
       guard let verdicts = Verdicts(run) else { return .skipped("the run is too long") }
       // A row in a livelock has no final state.
       if verdicts.anomalies.contains(where: { $0.account?.reason == .rowCycles }) { return .skipped("a livelock") }
+      try compare(verdicts, of: run)
       for (name, violations) in verdicts.violations {
-        let expectation = try #require(verdicts.expectations.first { $0.name == name }, "\(name)\n\(run.reproduction)")
-        let isBroken = violations.contains { $0.excuse == nil }
-        #expect(expectation.isBroken ? !violations.isEmpty : !isBroken, "seed \(seed): \(name)\n\(run.reproduction)")
+        let expectation = try #require(verdicts.expectations.first { $0.name == name })
         let kind = name.prefix { $0 != " " }
         if expectation.isBroken { broken.insert(kind) } else { held.insert(kind) }
         if !expectation.isBroken, !violations.isEmpty, kind == "ends" { excused += 1 }
@@ -37,5 +36,25 @@ import Testing
     #expect(held == ["once", "ends", "implies", "range"])
     #expect(excused > 0)
     #expect(broken.isSuperset(of: hasItems ? ["once", "ends"] : held))
+  }
+
+  @Test func `both judges agree on the rows and windows of a job`() {
+    var broken: Set<Substring> = []
+    Law.check(Sweep.designs(2_000, small: 100), minimumPercent: 70) { seed in
+      let run = try RandomRun(seed: seed, design: RandomJob(seed: seed).text)
+      guard let verdicts = Verdicts(run) else { return .skipped("the run is too long") }
+      try compare(verdicts, of: run)
+      broken.formUnion(verdicts.expectations.filter(\.isBroken).map { $0.name.prefix { $0 != " " } })
+      return .checked
+    }
+    #expect(broken.isSuperset(of: ["ends", "implies", "range"]))
+  }
+
+  private func compare(_ verdicts: Verdicts, of run: RandomRun) throws {
+    for (name, violations) in verdicts.violations {
+      let expectation = try #require(verdicts.expectations.first { $0.name == name }, "\(name)\n\(run.reproduction)")
+      let isBroken = violations.contains { $0.excuse == nil }
+      #expect(expectation.isBroken ? !violations.isEmpty : !isBroken, "seed \(run.seed): \(name)\n\(run.reproduction)")
+    }
   }
 }

@@ -57,6 +57,37 @@ import Testing
     #expect(effect == Self.shop.replacing(/order\b/, with: "sale"))
   }
 
+  private static let marker = """
+    rows:
+      seen: {by: order_id, in: mailer, memory: true}
+    channels:
+      orders: {kind: topic}
+    nodes:
+      web: {kind: client, do: [{publish: orders}]}
+      mailer: {trigger: orders, do: [{read: seen, found: [{stop: known}]}, {effect: email}, {write: seen}]}
+
+    """
+
+  @Test func `a row follows the node that it lives in`() throws {
+    let renamed = try walk(Self.marker, .node("mailer"), .rename, "the node", "post").text
+    #expect(renamed == Self.marker.replacing("mailer", with: "post"))
+    #expect(try walk(Self.marker, .node("mailer"), .delete, "the node").text.hasPrefix("channels:"))
+  }
+
+  @Test func `a row can move, and expire`() throws {
+    let shared = try walk(Self.marker, .node("mailer"), .options, "where seen", "in the shared").text
+    #expect(shared.contains("seen: {by: order_id}"))
+    #expect(try walk(shared, .node("mailer"), .options, "where seen", "in the memory").text == Self.marker)
+    let expiring = try walk(shared, .node("mailer"), .options, "a key of the row", "expires:", "5m").text
+    #expect(expiring.contains("seen: {by: order_id, expires: 5m}"))
+  }
+
+  @Test(arguments: [DesignEditor.Subject.node("mailer"), .channel("orders")])
+  func `the keys of a reader can be set at both of its ends`(subject: DesignEditor.Subject) throws {
+    let text = try walk(Self.marker, subject, .options, "how mailer reads", "on_error:", "skip").text
+    #expect(text.contains("trigger: {orders: {on_error: skip}}"))
+  }
+
   @Test func `items and unique fields can be stated`() throws {
     let text = """
       nodes:

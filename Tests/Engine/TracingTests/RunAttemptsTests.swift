@@ -36,12 +36,31 @@ import Tracing
     }
   }
 
+  @Test func `the try of a transition fails only if its guard does`() throws {
+    let design = """
+      rows: {job: {by: id, states: [open, done]}}
+      nodes:
+        web: {kind: client, do: [{call: api}]}
+        api: {do: [{write: job, to: open}, {write: job, from: [done], to: open, else: []}]}
+      """
+    let graph = try #require(Lab.load(Array(design.utf8), file: "job.yaml").graph)
+    let run = RunAttempts(of: RunRecipe(plan: .calm(of: graph)), in: Deployment(graph, logs: .ideal), seed: 1) { .goOn }
+    let tries = try #require(run).entries.filter { $0.step.map { graph[$0].isTransition } == true }
+    #expect(tries.map(\.outcome) == [.succeeded, .failed])
+  }
+
   private func applications(_ plan: RunPlan, _ deployment: Deployment) -> [StepID] {
     var run = Execution(deployment, load: plan.load, faults: plan.faults, seed: 1)
     var steps: [StepID] = []
     while run.advanceToWork(atMost: .max, pace: { .goOn }) {
       for note in run.workNotes.notes {
         if case .observed(.effect(let effect)) = note.content { steps.append(effect.step) }
+        // Transitions and writes in memory are applied too, though they are no effects.
+        if case .observed(.row(let write)) = note.content, write.outcome == .wrote,
+          deployment.graph[write.step].isTransition || deployment.graph.rowStorage(at: write.step) == .memory
+        {
+          steps.append(write.step)
+        }
         if case .observed(.deduplicated(_, let step)) = note.content { steps.append(step) }
       }
     }

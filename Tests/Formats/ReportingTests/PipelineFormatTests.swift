@@ -79,6 +79,14 @@ import Tracing
     #expect(sarif.contains("\"exitCode\": 3") && sarif.contains("\"level\": \"warning\""))
   }
 
+  @Test func `SARIF doubles the braces of a message, but not those of a fix`() {
+    var report = Sample.check()
+    report.graphs[0].diagnostics[0].hint = "write `{a: {0}}`"
+    report.graphs[0].fix = FilePatch(file: "a.yaml", from: Array("a: 1\n".utf8), to: Array("a: {b: 1}\n".utf8))
+    let sarif = text(ReportSARIF.bytes(of: report))
+    #expect(sarif.contains("write `{{a: {{0}}}}`") && sarif.contains("a: {b: 1}"))
+  }
+
   @Test func aViolationIsACodeFlowWithALaneForEachActor() throws {
     let value = try JSONSerialization.jsonObject(with: Data(ReportSARIF.bytes(of: Sample.check())))
     let run = try #require(((value as? [String: Any])?["runs"] as? [[String: Any]])?.first)

@@ -39,8 +39,7 @@ import Testing
     let guides = [.product, .engine].flatMap(Article.written)
     for kind in [Article.Kind.product, .engine] {
       let rows = guides.filter { $0.kind == kind }.map { guide in
-        let known =
-          systems.first { $0.name == guide.code }?.verifiedAgainst.map { "verified: \($0)" } ?? "documentation"
+        let known = systems.first { $0.name == guide.code }?.verificationSummary ?? "documentation"
         return "| [`\(guide.code)`](#\(guide.code)) | \(guide.title) | \(known) |"
       }
       blocks.append("| `\(kind)` | system | how it is known |\n|---|---|---|\n" + rows.joined(separator: "\n"))

@@ -43,18 +43,13 @@ extension Graph {
     let steps = withoutGuards(handler.steps)
     return !steps.isEmpty
       && steps.allSatisfy { step in
-        if case .transaction(let steps, _) = self[step].verb { return withoutGuards(steps).allSatisfy { isWrite($0) } }
-        return isWrite(step)
+        if case .transaction(let steps, _) = self[step].verb { return withoutGuards(steps).allSatisfy(isStoredWrite) }
+        return isStoredWrite(step)
       }
   }
 
   /// A copy that skips what it has stored before is still a copy.
   private func withoutGuards(_ steps: [StepID]) -> [StepID] {
-    withRowBranches(steps).filter { !self[$0].readsRow && !self[$0].verb.isStop }
-  }
-
-  private func isWrite(_ step: StepID) -> Bool {
-    if case .write = self[step].verb { return true }
-    return false
+    withRowBranches(steps).filter { !self[$0].readsRow && !self[$0].verb.isStop && !usesMemory($0) }
   }
 }

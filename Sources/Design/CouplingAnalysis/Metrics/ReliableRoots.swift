@@ -120,7 +120,9 @@ extension Graph {
   /// True where all that a handler changes is committed at once, and a message to somebody among it: after a crash
   /// either nothing has happened, and the caller knows, or the message is there.
   func acceptsAtomically(_ handler: HandlerID) -> Bool {
-    let acting = withRowBranches(self[handler].steps).filter { self[$0].verb.hasSideEffect || self[$0].verb.isGroup }
+    let acting = withRowBranches(self[handler].steps).filter { step in
+      self[step].verb.hasSideEffect && !usesMemory(step) || self[step].verb.isGroup
+    }
     if self[self[handler].node].work == .transactional {
       // The handler is one transaction, whatever is written around its steps.
       let committed = acting.flatMap { step -> [StepID] in

@@ -26,7 +26,7 @@ public struct ResponsibilityBoundary: CouplingMetric {
     let graph = wiring.graph
     let owners = graph.nodeIDs.filter { triggers.isResponsible[$0.index] }
     // A durable node stores what it accepts: there another boundary begins.
-    let inner = wiring.calls.filter { !$0.isStored && graph[$0.to].work != .durable }
+    let inner = wiring.calls.filter { !$0.isStored && !graph[$0.to].resumesRuns }
     calls = Arcs(vertices: graph.nodes.count, inner.map { ($0.from.index, $0.to.index) })
     self.owners = owners
     sizes = zip(triggers.isResponsible, Reach(calls).sizes(columns: calls.count)).map { $0 ? $1 + 1 : 0 }
@@ -65,9 +65,9 @@ extension CouplingReport {
   /// The nodes for whose work each channel, timer or journal is responsible, its owner first. Unlike in M12, the
   /// callees of a durable node belong to it: they are not rerun together, but only its journal reruns them.
   public var responsibilities: [[NodeID]] {
-    let inner = wiring.calls.filter { graph[$0.to].work != .durable }
+    let inner = wiring.calls.filter { !graph[$0.to].resumesRuns }
     let calls = Arcs(vertices: graph.nodes.count, inner.map { ($0.from.index, $0.to.index) })
-    let callees = Set(inner.filter { graph[$0.from].work == .durable }.map(\.to))
+    let callees = Set(inner.filter { graph[$0.from].resumesRuns }.map(\.to))
     return boundary.owners.filter { !callees.contains($0) }.map { owner in
       [owner] + calls.reached(from: [owner.index]).map { NodeID($0) }.filter { $0 != owner }
     }

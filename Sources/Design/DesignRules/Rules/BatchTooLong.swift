@@ -19,7 +19,7 @@ enum BatchTooLong: Rule {
     references: [
       "AWS Lambda, Using Lambda with Amazon SQS: https://docs.aws.amazon.com/lambda/latest/dg/with-sqs.html"
     ],
-    anomalies: [.parked], remedies: [.runtime])
+    anomalies: [.parked], remedies: [.runtime, .batch])
 
   static func findings(in design: Design) -> [Finding] {
     design.graph.nodeIDs.compactMap { id in

@@ -1,3 +1,4 @@
+import CouplingAnalysis
 import Primitives
 import ProgressGraph
 
@@ -70,10 +71,7 @@ enum DualWrite: Rule {
       case .stream, .external, .client: return nil
       case .service, .function, .agent: break
       }
-      switch node.work {
-      case .durable, .transactional: return nil
-      case .none, .idempotent: break
-      }
+      guard !node.resumesRuns, node.work != .transactional else { return nil }
       return finding(in: handler, of: node, design, counts)?.predicting([.partial])
         .exempt(if: recovery.completes(handler) && isSafeToRepeat(handler, design) || isRelay(handler, design))
     }
@@ -133,7 +131,7 @@ enum DualWrite: Rule {
       return Finding(
         node.name, "`\(row)` and `\(channel)` are committed in two steps; a crash between them leaves only one",
         at: .step(first), names: [row, channel],
-        related: [.init(.step(second), "\(loss) if `\(node.name)` crashes here")])
+        related: [.init(.step(second), "\(loss) if `\(node.name)` crashes here")], fix: node.adviceToResume)
     }
     return nil
   }

@@ -7,7 +7,8 @@ enum EffectOutsideCheckpoint: Rule {
     code: "HW503", title: "stream side effect outside the checkpoint", grade: .error,
     what: """
       A stream job has a `call`, an `effect`, or a `send` outside a `tx`, with no `key`. With `state: kept`, a `write` \
-      counts too, unless a `version`, a `tx` or `work` deduplicates the record.
+      counts too, unless a `version`, a `tx` or `work` deduplicates the record, or it only sets a row. A marker in \
+      the job's state protects later steps only with `state: kept`, because a checkpoint takes it back.
       """,
     why: """
       "Exactly once" covers the job's own state and its input offsets, because one checkpoint stores both. After a \
@@ -36,26 +37,39 @@ enum EffectOutsideCheckpoint: Rule {
         + "https://nightlies.apache.org/flink/flink-docs-stable/docs/learn-flink/fault_tolerance/"
     ],
     cause: .repetition, isRefutable: true,
-    anomalies: [.dup], remedies: [.key])
+    anomalies: [.dup, .state], remedies: [.key, .exactlyOnce])
 
   static func findings(in design: Design) -> [Finding] {
     let graph = design.graph
     return graph.stepIDs.compactMap { step in
       let node = design.node(of: step)
       guard node.kind == .stream, let target = target(of: step, design) else { return nil }
+      if graph[step].isTransition { return repeatedCount(step, of: target, design) }
       let keyed = "give it a `key`: without `exactly_once` a topic also receives duplicates"
       let rewound = "restore the state from the checkpoint (`guarantee: exactly_once`), or add a `version`"
       return Finding(
         node.name,
         "a job that restarts from its checkpoint repeats `\(target)`, and nothing deduplicates it",
         at: .step(step), names: [target],
-        fix: design.isWrite(step) ? rewound : node.guarantee == .exactlyOnce ? nil : keyed)
+        fix: design.isWrite(step) ? rewound : node.guarantee == .exactlyOnce ? nil : keyed
+      ).predicting([.dup])
     }
+  }
+
+  private static func repeatedCount(_ step: StepID, of row: String, _ design: Design) -> Finding {
+    Finding(
+      design.node(of: step).name, "a job that restarts keeps `\(row)`, and counts its latest records again",
+      at: .step(step), names: [row],
+      // A bounded counter may be there to count the attempts.
+      grade: design.graph[step].row?.isGuarded == true ? .warning : nil,
+      fix: "commit the state with the offsets (`guarantee: exactly_once`), and drop repeats with `work: idempotent`"
+    ).predicting([.state])
   }
 
   private static func target(of step: StepID, _ design: Design) -> String? {
     let graph = design.graph
     let verb = graph[step].verb
+    guard !design.isMarked(step), !graph.usesMemory(step), !design.onlySetsRow(step) else { return nil }
     if case .write(let name, _, nil) = verb {
       let isCovered = !design.protection(of: step).isDisjoint(with: [.checkpoint, .inbox])
       return isCovered || design.node(of: step).work != .none ? nil : graph[name]

@@ -13,7 +13,7 @@ enum LeaseTooShort: Rule {
       `max_hold`, or else a queue's `lease`. Topics are checked if they have a `product`, `max_hold` or batches. \
       Durable nodes are exempt unless they have `ack: end`, because they accept a record at once. \
       A function's `max_runtime`, where it is written, counts as its worst case. With `delays: consumer`, the \
-      `delay` of a message must be shorter than the hold, too.
+      `delay` of a message must be shorter than the hold, too. A poll is a batch.
       """,
     onPlatform: .init(
       what: """
@@ -56,7 +56,7 @@ enum LeaseTooShort: Rule {
         + "https://docs.aws.amazon.com/AWSSimpleQueueService/latest/SQSDeveloperGuide/sqs-visibility-timeout.html"
     ],
     cause: .slowWork,
-    anomalies: [.dup], remedies: [.lease, .durable])
+    anomalies: [.dup], remedies: [.lease, .batch, .durable])
 
   static func findings(in design: Design) -> [Finding] {
     let graph = design.graph
@@ -147,7 +147,7 @@ enum LeaseTooShort: Rule {
     let (node, reader) = (consumption.node, consumption.reader)
     let work = node.statedRuntime ?? design.coupling.slowest.work[consumption.handler.index] ?? .forever
     if isPlain(consumption) { return consumption.channel.kind == .queue && node.work != .durable ? work : .zero }
-    guard consumption.returnsAfterFailure, !node.acknowledgement.isEarly, node.kind != .stream else { return .zero }
+    guard consumption.awaitsOutcome, !node.acknowledgement.isEarly, node.kind != .stream else { return .zero }
     // A durable node starts a run for each record.
     let all = work * Int64(node.work == .durable ? 1 : reader.batch)
     return reader.window + min(all, node.maxRuntime ?? .forever)

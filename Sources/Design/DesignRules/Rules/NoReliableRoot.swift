@@ -9,7 +9,7 @@ enum NoReliableRoot: Rule {
     what: """
       The workflow has `must_complete`, but nothing upstream of a core effect is stored: there is no queue, topic or \
       durable node, and the first handler does not commit its work together with a message. Client retries do not \
-      count, because the client can go away.
+      count, because the client can go away. Nor does a node with `on_restart: abandon`.
       """,
     why: """
       If the process crashes, the request existed only in its memory, and the user may have closed the page. Nothing \
@@ -44,6 +44,11 @@ enum NoReliableRoot: Rule {
     guard let first = uncovered.first else { return formerFindings(in: design) }
     let nodes = uncovered.map { design.node(of: $0.step).name }
     let forgetful = design.index.consumptions().first { !$0.returnsAfterCrash && nodes.contains($0.node.name) }
+    let abandoning = design.graph.nodes.first { node in
+      node.abandonsRuns
+        && design.index.handlers(below: node.handlers.map(\.index)).contains(design.graph[first.step].handler)
+    }
+    let resuming = abandoning?.adviceToResume
     let fix = forgetful.map {
       "let `\($0.channel.name)` redeliver after a crash: `ack: after`, and a finite `lease`"
     }
@@ -51,7 +56,8 @@ enum NoReliableRoot: Rule {
       Finding(
         nodes[0], "\(listed(uncovered.map(\.name))) must happen, but nothing retries the work after a crash",
         at: .step(first.step), names: nodes + uncovered.map(\.name),
-        related: uncovered.dropFirst().prefix(3).map { .init(.step($0.step), "also this step") }, fix: fix)
+        related: uncovered.dropFirst().prefix(3).map { .init(.step($0.step), "also this step") },
+        fix: resuming ?? fix)
     ]
   }
 

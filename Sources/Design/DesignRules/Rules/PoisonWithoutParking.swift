@@ -11,7 +11,8 @@ enum PoisonWithoutParking: Rule {
       A queue or topic has no `dlq`, so a consumer retries a failing record forever, or drops it after \
       `max_deliveries`. With `counts: crashes` a failure never reaches the limit. This is an error if a core node \
       reads the records in order: from a FIFO queue, or from a topic without `fifo: false`. An SQS queue is also \
-      reported if a failing message expires before it reaches its `dlq`.
+      reported if a failing message expires before it reaches its `dlq`. A reader with `on_error: skip` or \
+      `skip_rest` is exempt, and one with `later` blocks nothing.
       """,
     onPlatform: .init(
       what: """
@@ -73,18 +74,21 @@ enum PoisonWithoutParking: Rule {
       let table = channel.deadLetters == nil ? tables.first { graph[$0].source == id } : nil
       guard let place = readers.first.map({ Place.node(graph[$0.handler].node) }) ?? table.map({ .channel($0) })
       else { return nil }
-      let isOnCore = readers.contains { design.index.isCore(graph[$0.handler].node) }
+      let blocksCore = readers.contains { $0.blocksOnFailure && design.index.isCore(graph[$0.handler].node) }
       let isDropped = readers.first?.retriesFailuresForever == false
       let isUncounted = channel.counts == .crashes
       let cause = isUncounted ? "counts only crashes" : "has no `dlq`"
-      let what = isDropped ? "a record that keeps failing is dropped" : consequence(in: channel)
+      let what = isDropped ? "a record that keeps failing is dropped" : consequence(in: channel, for: readers)
+      let advice =
+        isUncounted ? "reject failing records so that they count (`counts: all`), and add a `dlq`" : guide.fix
+      let code = readers.lazy.compactMap { channel.deadLetterCode(for: $0.node) }.first
       return Finding(
         channel.name, "`\(channel.name)` \(cause): \(what)", at: .channel(id), names: readers.map(\.node.name),
         related: [
           .init(place, isDropped ? "this consumer reaches the delivery limit" : "this consumer retries it forever")
         ],
-        grade: channel.isOrdered && isOnCore ? .error : .warning,
-        fix: isUncounted ? "reject failing records so that they count (`counts: all`), and add a `dlq`" : nil
+        grade: blocksCore ? .error : .warning,
+        fix: code.map { "\(advice). \($0)" } ?? advice
       ).predicting(readers.map { $0.retriesFailuresForever ? .stuck : .lost } + (table == nil ? [] : [.stuck]))
     }
   }
@@ -161,8 +165,9 @@ enum PoisonWithoutParking: Rule {
     return consumption.limit == nil || consumption.channel.product == nil
   }
 
-  private static func consequence(in channel: Channel) -> String {
-    guard channel.isOrdered else { return "a message that always fails is retried forever" }
+  private static func consequence(in channel: Channel, for readers: [Consumption]) -> String {
+    let blocks = readers.isEmpty ? channel.isOrdered : readers.contains(where: \.blocksOnFailure)
+    guard blocks else { return "a message that always fails is retried forever" }
     return "a record that always fails blocks all later ones\(channel.order == .key ? " with its key" : "")"
   }
 }

@@ -13,7 +13,8 @@ enum RacingWrite: Rule {
       runs after the write was rejected. Steps behind a claim on any row with the same field are safe. A flag is \
       exempt: a row with one write, which runs only if the row is missing, where that write and all other work after \
       the read, also in callees, have the row's field as their `key`. So is a read whose decision is made again \
-      under the row's lock.
+      under the row's lock. The rows of a stream job cannot race. A row in memory races within one instance, \
+      and is reported only if that repeats an effect.
       """,
     why: """
       Both attempts see the same state and both act on it, so one update is lost or the work is done twice. It takes \
@@ -35,7 +36,8 @@ enum RacingWrite: Rule {
   static func findings(in design: Design) -> [Finding] {
     design.graph.handlerIDs.flatMap { handler in
       design.races(in: handler).filter { canOverlap($0, design) }.map { race in
-        let stale: [AnomalyCode] = design.graph[race.write].row?.isConditional == true ? [] : [.stale]
+        let canBeStale = design.graph[race.write].row?.isConditional != true && !design.graph.usesMemory(race.write)
+        let stale: [AnomalyCode] = canBeStale ? [.stale] : []
         return finding(for: race, design).predicting(stale + (race.effects.isEmpty ? [] : [.dup]))
           .exempt(if: race.isDecidedAgain || isKeyedFlag(race, design))
       }
@@ -67,7 +69,7 @@ enum RacingWrite: Rule {
   private static func canOverlap(_ race: RowRace, _ design: Design) -> Bool {
     let graph = design.graph
     let id = graph[graph[race.write].handler].node
-    guard !design.guards.isExclusive(race.field, in: id) else { return false }
+    guard !design.guards.isExclusive(at: race.write) else { return false }
     let writers = graph[id].handlers.filter { handler in
       design.index.steps(of: handler).contains { graph[$0].writesRow && design.guards.isSameRow($0, race.write) }
     }

@@ -43,7 +43,9 @@ enum ReturningBatch: Rule {
   static func findings(in design: Design) -> [Finding] {
     design.index.consumptions().compactMap { consumption in
       let reader = consumption.reader
-      guard reader.batch > 1, reader.partial != .record, consumption.returnsAfterFailure else { return nil }
+      guard reader.batch > 1, reader.partial != .record, !reader.polls, consumption.returnsAfterFailure else {
+        return nil
+      }
       let effects = design.index.steps(of: consumption.handler).filter { step in
         !design.isRecognised(step) && design.guards[step] == nil
       }

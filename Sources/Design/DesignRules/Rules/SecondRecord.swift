@@ -9,7 +9,8 @@ enum SecondRecord: Rule {
     what: """
       A consumer relies on `work` or a `tx` inbox instead of a `key`, and the same message can be stored twice: the \
       `product` or `dedup` of its channel deduplicates no sends, or none after a restart, or a stream job \
-      without `exactly_once` publishes it.
+      without `exactly_once` publishes it. A reader with `isolation: read_uncommitted` also gets what an \
+      `exactly_once` job has published in a transaction that was aborted.
       """,
     why: """
       A sender that gets no confirmation sends again, and so does an outbox relay after a crash. The broker stores a \
@@ -39,19 +40,22 @@ enum SecondRecord: Rule {
         + "https://docs.aws.amazon.com/AWSSimpleQueueService/latest/SQSDeveloperGuide/standard-queues.html"
     ],
     cause: .repetition,
-    anomalies: [.dup], remedies: [.key])
+    anomalies: [.dup], remedies: [.readCommitted, .key])
 
   static func findings(in design: Design) -> [Finding] {
     design.graph.channelIDs.flatMap { id -> [Finding] in
-      guard let sender = design.index.publishers(to: id).first(where: { doubles($0, design) }) else { return [] }
+      let doubling = design.index.publishers(to: id).first { doubles($0, design) }
       let channel = design.graph[id].name
       return design.index.consumers(of: id).compactMap { handler in
+        let aborted = design.index.abortedOutput(seenBy: design.graph.reader(handler, of: id))
+        guard let sender = doubling ?? aborted.first else { return nil }
         let effects = design.effectsKnownByID(in: handler)
         guard let first = effects.first else { return nil }
         let (node, names) = (design.node(of: handler).name, effects.compactMap(design.effectName))
         return Finding(
           node, "`\(channel)` can hold one message under two ids, and `\(node)` performs \(listed(names)) for each",
-          at: .step(first), names: names + [channel], related: [.init(.step(sender), "this can be sent again")])
+          at: .step(first), names: names + [channel], related: [.init(.step(sender), "this can be sent again")],
+          fix: doubling == nil ? "read with `isolation: read_committed`, or give each effect a `key`" : nil)
       }
     }
   }

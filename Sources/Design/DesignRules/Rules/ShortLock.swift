@@ -32,7 +32,9 @@ enum ShortLock: Rule {
         node.statedRuntime ?? design.coupling.slowest.work[$0.index] ?? .forever > lease
       }
       let race = slow.flatMap(design.races).first
-      let unfenced = slow.first { !design.index.steps(of: $0).contains { graph[$0].row?.isGuarded == true } }
+      let unfenced = slow.first { handler in
+        !design.index.steps(of: handler).contains { graph[$0].row?.isGuarded == true && !graph.usesMemory($0) }
+      }
       guard let handler = race.map({ graph[$0.write].handler }) ?? unfenced else { return nil }
       return Finding(
         node.name,

@@ -10,7 +10,8 @@ enum ShortMemory: Rule {
       A `dedup_window` ends while the work can still be repeated, by a redelivery, a retry or a redrive from a \
       dead-letter queue. This is an error if even the first redelivery is too late, or if each restart reads the \
       topic from its first record. A durable node also has a window \
-      for the ids of its starts, which matters if it has effects without a `key`.
+      for the ids of its starts, which matters if it has effects without a `key`. The `expires` of a row is such a \
+      window too, if only that row keeps an effect from being repeated.
       """,
     why: """
       Idempotency keys are costly to store, so they expire: Stripe may prune them after a day, and Amazon SQS after \
@@ -41,9 +42,46 @@ enum ShortMemory: Rule {
         + "FIFO-queues-exactly-once-processing.html",
     ],
     cause: .repetition,
-    anomalies: [.dup], remedies: [.dedupWindow, .key])
+    anomalies: [.dup], remedies: [.dedupWindow, .expiry, .key])
 
   static func findings(in design: Design) -> [Finding] {
+    shortWindows(in: design) + design.graph.rows.indices.compactMap { expiringMarker($0, design) }
+  }
+
+  private static func expiringMarker(_ row: Int, _ design: Design) -> Finding? {
+    let graph = design.graph
+    guard let expires = graph.rows[row].expires else { return nil }
+    let exposed = graph.stepIDs.filter { step in
+      design.guards.expiringRow(guarding: step) == row && design.protection(of: step) == .rowGuard
+        && design.coupling.redrive.outlasts(row: row, at: graph[step].handler)
+    }
+    guard let first = exposed.first(where: { !effects(repeatedBy: $0, design).isEmpty }) else { return nil }
+    let handler = graph[first].handler
+    let repetition = design.repetitions[handler.index]
+    let name = graph[graph.rows[row].name]
+    let node = design.node(of: handler).name
+    return Finding(
+      node,
+      "`\(name)` expires after \(expires.words), but the work of `\(node)` can be retried "
+        + latest(of: handler, after: expires, design),
+      at: .path(["rows", name, "expires"]), names: [name] + exposed.flatMap { effects(repeatedBy: $0, design) },
+      related: [.init(.step(first), "only that row keeps this step from being repeated")]
+        + (repetition.map { [design.explanation(of: $0, of: handler)] } ?? []),
+      grade: isTooLateAtOnce(repetition, expires, graph) || isReread(handler, after: expires, design) ? .error : nil,
+      fix: "make `expires` longer than work can be repeated, or give the step a `key`")
+  }
+
+  /// The effects that happen twice if the step does.
+  private static func effects(repeatedBy step: StepID, _ design: Design) -> [String] {
+    let graph = design.graph
+    guard let callee = graph[step].verb.callee else {
+      return graph[step].writesRow ? [] : [graph[step].effect].compactMap { $0.map { graph[$0] } }
+    }
+    if graph[callee].steps.isEmpty { return [design.node(of: callee).name] }
+    return design.index.steps(of: callee).filter { !design.isRecognised($0) }.compactMap(design.effectName)
+  }
+
+  private static func shortWindows(in design: Design) -> [Finding] {
     let graph = design.graph
     return graph.nodeIDs.compactMap { id in
       guard let window = graph[id].dedupWindow,

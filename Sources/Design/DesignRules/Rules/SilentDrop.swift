@@ -9,7 +9,7 @@ enum SilentDrop: Rule {
     code: "HW110", title: "product drops what keeps failing", grade: .warning,
     what: """
       A channel with a `product` has a delivery limit and no `dlq`. A node with `skip_poison: drop` is exempt, because \
-      it drops records on purpose.
+      it drops records on purpose. So is a reader with `on_error: skip` or `skip_rest`.
       """,
     onPlatform: .init(
       what: """
@@ -62,7 +62,7 @@ enum SilentDrop: Rule {
     design.graph.channelIDs.compactMap { id in
       let channel = design.graph[id]
       let dropping = design.index.consumptions(of: id).filter { consumption in
-        consumption.limit?.then == .drop && consumption.node.poisonPolicy == nil
+        consumption.limit?.then == .drop && consumption.node.poisonPolicy == nil && !consumption.reader.skipsFailures
           && (consumption.returnsAfterFailure || channel.counts == .calls)
       }
       guard let product = channel.product, let first = dropping.first, let limit = first.limit else { return nil }
@@ -70,7 +70,8 @@ enum SilentDrop: Rule {
       return Finding(
         channel.name, "`\(product)` silently drops a record of `\(channel.name)` after \(deliveries)",
         at: .channel(id, key: "product"), names: dropping.map(\.node.name),
-        related: [.init(design.trigger(of: first.handler), "this consumer never receives it again")])
+        related: [.init(design.trigger(of: first.handler), "this consumer never receives it again")],
+        fix: channel.deadLetterCode(for: first.node).map { "\(guide.fix). \($0)" })
     }
   }
 

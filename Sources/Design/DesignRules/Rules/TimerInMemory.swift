@@ -1,3 +1,4 @@
+import CouplingAnalysis
 import Primitives
 import ProgressGraph
 
@@ -42,13 +43,14 @@ enum TimerInMemory: Rule {
             at: .node(graph[handler].node, key: "trigger")
           ).predicting(isAtomic ? [.lost] : guide.anomalies))
       }
-      guard node.work != .durable else { continue }
+      guard !node.resumesRuns else { continue }
+      let cause = node.abandonsRuns ? "resumes no run" : "waits in memory"
       for step in design.index.steps(of: handler) {
         guard case .wait(let wait) = graph[step].verb, case .duration = wait.subject else { continue }
         findings.append(
           Finding(
-            node.name, "`\(node.name)` waits in memory: a restart loses the timer and the remaining steps",
-            at: .step(step)))
+            node.name, "`\(node.name)` \(cause): a restart loses the timer and the remaining steps",
+            at: .step(step), fix: node.adviceToResume))
       }
     }
     return findings

@@ -146,7 +146,7 @@ private struct SagaPaths {
   }
 
   private func canFail(_ step: StepID) -> Bool {
-    let isDurable = design.node(of: step).work == .durable
+    let isDurable = design.node(of: step).resumesRuns
     if isDurable, graph.deadlineOwner(of: step) != nil, isGroupSettled(before: step) { return false }
     if let access = graph[step].row, access.isGuarded, access.otherwise == nil {
       return graph.lacksFallback(at: step, for: [.failed])
@@ -206,7 +206,7 @@ private struct SagaPaths {
   }
 
   private func member(below handlers: [HandlerID]) -> StepID? {
-    var waiting = handlers.filter { design.node(of: $0).work != .durable }
+    var waiting = handlers.filter { !design.node(of: $0).resumesRuns }
     var reached = Set(waiting)
     while let handler = waiting.popLast() {
       for step in design.index.forwardSteps(of: handler) {

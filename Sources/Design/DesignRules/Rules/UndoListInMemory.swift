@@ -42,20 +42,25 @@ enum UndoListInMemory: Rule {
     let graph = design.graph
     return graph.handlerIDs.compactMap { handler in
       let node = design.node(of: handler)
-      guard node.work != .durable else { return nil }
+      guard !node.resumesRuns else { return nil }
       let steps = design.index.steps(of: handler)
       let undone = steps.filter { graph[$0].undo != nil }
       guard let first = undone.first, !readsBack(steps.prefix { $0 < first }, graph) else { return nil }
+      let loss =
+        node.abandonsRuns
+        ? "abandons its pending compensations after a crash"
+        : "keeps its pending compensations in memory: a crash loses them"
       return Finding(
-        node.name, "`\(node.name)` keeps its pending compensations in memory: a crash loses them",
+        node.name, "`\(node.name)` \(loss)",
         at: .step(first, key: "undo"),
-        related: undone.dropFirst().prefix(3).map { .init(.step($0, key: "undo"), "also this step") })
+        related: undone.dropFirst().prefix(3).map { .init(.step($0, key: "undo"), "also this step") },
+        fix: node.adviceToResume)
     }
   }
 
   private static func readsBack(_ steps: some Sequence<StepID>, _ graph: Graph) -> Bool {
     steps.contains { step in
-      guard case .read(_, nil, _) = graph[step].verb else { return false }
+      guard case .read(_, nil, _) = graph[step].verb, !graph.usesMemory(step) else { return false }
       // A guard that only stops finishes nothing that a crash has left.
       return graph[step].row.map { graph.inliningPlainBlocks($0.found).contains { !graph[$0].verb.isStop } } ?? true
     }

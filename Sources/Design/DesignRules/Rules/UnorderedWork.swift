@@ -10,7 +10,8 @@ enum UnorderedWork: Rule {
       A channel or node in `expect.ordered` does not keep that order: its `key` is different or missing, a queue lacks \
       `fifo`, a topic has `fifo: false`, or records with the same value run concurrently without `serial`. Ordered \
       channels wait for each acknowledgement, whatever the `concurrency`, but `work: durable`, `ack: before` and \
-      `ack: fetch` acknowledge before the work is done. Writes with a `version` need no order.
+      `ack: fetch` acknowledge before the work is done. Writes with a `version` need no order. With \
+      `on_error: later`, a record that fails is overtaken.
       """,
     why: """
       Two workers each take one of two changes to the same customer, and either can finish last. Then "cancelled" is \
@@ -37,7 +38,7 @@ enum UnorderedWork: Rule {
       "Apache Kafka documentation, Main concepts: https://kafka.apache.org/documentation/#intro_concepts_and_terms"
     ],
     cause: .reordering,
-    anomalies: [.ooo], remedies: [.order, .version])
+    anomalies: [.ooo], remedies: [.retryInPlace, .order, .version])
 
   static func findings(in design: Design) -> [Finding] {
     let graph = design.graph
@@ -47,10 +48,12 @@ enum UnorderedWork: Rule {
       case .channel(let channel):
         let readers = design.index.consumers(of: channel).filter { needsOrder($0, design) }
         return (readers.isEmpty ? [] : disorder(in: channel, ordering.field, design))
+          + readers.compactMap { overtaking(in: channel, at: $0, design) }
           + readers.compactMap { race(at: graph[$0].node, for: .channel(channel), ordering.field, graph) }
       case .node(let node):
         let handlers = graph[node].handlers.filter { needsOrder($0, design) }
         return handlers.flatMap { graph[$0].channels }.flatMap { disorder(in: $0, ordering.field, design) }
+          + handlers.flatMap { id in graph[id].channels.compactMap { overtaking(in: $0, at: id, design) } }
           + handlers.flatMap { graph[$0].triggers }.compactMap { race(at: node, for: $0, ordering.field, graph) }
       }
     }.filter { seen.insert($0.place).inserted }
@@ -61,7 +64,7 @@ enum UnorderedWork: Rule {
   private static func needsOrder(_ handler: HandlerID, _ design: Design) -> Bool {
     var hasEffects = false
     var hasVersions = false
-    for step in design.index.steps(of: handler) {
+    for step in design.index.steps(of: handler) where !design.graph.usesMemory(step) {
       // Its `from` rejects what comes too late, and additions commute.
       if design.graph[step].isTransition, design.graph[step].row?.isAtomic == true { continue }
       if case .write(_, _, let version) = design.graph[step].verb {
@@ -97,6 +100,16 @@ enum UnorderedWork: Rule {
         channel.name, "`\(channel.name)` spreads its records \(key), so those of one `\(name)` can overtake each other",
         at: isOwn ? .step(writer, key: "key") : .channel(id, key: "key"))
     }
+  }
+
+  private static func overtaking(in channel: ChannelID, at handler: HandlerID, _ design: Design) -> Finding? {
+    let reading = Consumption(of: channel, by: handler, in: design.graph)
+    guard reading.channel.isOrdered, reading.returnsAfterFailure, !reading.blocksOnFailure else { return nil }
+    return Finding(
+      reading.node.name,
+      "later records of `\(reading.channel.name)` overtake one on which `\(reading.node.name)` fails",
+      at: design.trigger(of: handler), names: [reading.channel.name],
+      fix: "retry the record in place (`on_error: retry`); or write with a `version`")
   }
 
   /// Two triggers of one value that the node works on at the same time.

@@ -12,14 +12,16 @@ enum UnprotectedWork: Rule {
       by a durable node, to a `cron` trigger in several instances, and to everything they call. A `read` that skips \
       the step when it finds a row deduplicates too, if that row is written before or with the step and cannot race \
       (HW212). A `write` that sets a row without reading it is exempt, unless `once` names it. A block with \
-      `retry` repeats its steps when a later one fails, also in a durable node.
+      `retry` repeats its steps when a later one fails, also in a durable node. A row in memory does not deduplicate.
       """,
     onPlatform: .init(
       what: """
         Applies without `expect`, also to external nodes that accept no keys, and is reported at the trigger or \
         `Retry` that repeats the work. It includes a retried state that increments a DynamoDB item without a \
         condition, or sends a `POST` or `PATCH` without an `Idempotency-Key`. A finding that depends on a guess is a \
-        warning, and is not reported for a function that only schedules, logs or alarms start.
+        warning, and is not reported for a function that only schedules, logs or alarms start. A function that can \
+        run again and starts a state machine with such an effect gets one warning, unless its call has a `key`, \
+        which stands for the name of the execution.
         """,
       why: """
         SQS, streams and asynchronous invocations deliver at least once, and a state's `Retry` calls again after a \
@@ -54,7 +56,7 @@ enum UnprotectedWork: Rule {
       "Pat Helland, Idempotence Is Not a Medical Condition: https://queue.acm.org/detail.cfm?id=2187821",
     ],
     cause: .repetition, isRefutable: true,
-    anomalies: [.dup], remedies: [.key, .version, .transaction, .idempotent])
+    anomalies: [.dup], remedies: [.key, .version, .storedRow, .transaction, .idempotent])
 
   static func findings(in design: Design) -> [Finding] {
     design.graph.handlerIDs.compactMap { handler in
@@ -80,11 +82,14 @@ enum UnprotectedWork: Rule {
       guard let repetition = ofBlock ?? ofHandler else { return nil }
       let repeated = ofBlock == nil ? "`\(node.name)`" : "a block of `\(node.name)`"
       let names = effects.compactMap { design.graph[$0].verb.ownEffect.map { design.graph[$0] } }
+      let marker = design.markerInMemory(before: first).map {
+        [Finding.Related(.step($0), "a restart forgets this row, and no other instance sees it")]
+      }
       return Finding(
         node.name, "\(listed(names)) can happen twice: \(repeated) can run again, and does not deduplicate",
         at: .step(first), names: names,
         related: effects.dropFirst().prefix(3).map { .init(.step($0), "also this step") }
-          + [design.explanation(of: repetition, of: handler)],
+          + (marker ?? []) + [design.explanation(of: repetition, of: handler)],
         // A bounded counter may be there to count the attempts.
         grade: effects.allSatisfy { design.graph[$0].isTransition && design.graph[$0].row?.isGuarded == true }
           ? .warning : nil
@@ -93,19 +98,12 @@ enum UnprotectedWork: Rule {
   }
 
   static func findings(onPlatform imported: ImportedDesign) -> [Finding] {
-    findings(in: imported.design).compactMap { finding in
+    let direct = findings(in: imported.design).compactMap { finding -> Finding? in
       guard case .step(let step, _) = finding.place, let cause = finding.related.last else { return finding }
       let handler = imported.graph[step].handler
-      // A scheduled job looks for its work anew in every run, so a guess about one event says nothing. The note on
-      // its guessed steps remains.
-      let inputs = imported.graph[handler].channels.map { imported.graph[$0] }
-      if imported.isGuess(finding.place), !inputs.isEmpty, inputs.allSatisfy(imported.carriesNoWork),
-        imported.index.callers(of: handler).isEmpty
-      {
-        return nil
-      }
-      let reading = imported.graph[handler].channels.first.map { Consumption(of: $0, by: handler, in: imported.graph) }
-      var moved = imported.moving(finding, from: step, to: reading.map { imported.mapping(of: $0) } ?? cause.place)
+      // The note on its guessed steps remains.
+      if imported.isGuess(finding.place), imported.isScheduledJob(handler) { return nil }
+      var moved = imported.moving(finding, from: step, to: imported.firstMapping(of: handler) ?? cause.place)
       moved.related.removeLast()
       // A guessed effect may be named after its function, which the usual message would then name twice.
       if finding.names == [finding.subject] {
@@ -114,6 +112,7 @@ enum UnprotectedWork: Rule {
       moved.fix = "let the code pass an idempotency key, and name it as the step's `key` in headway.yaml"
       return moved
     }
+    return direct + imported.repeatedStarts(besides: direct.filter { !$0.isExempt })
   }
 
   /// True for a handler that only takes back. HW404 is about those.

@@ -64,7 +64,7 @@ enum UnrecordedChance: Rule {
     else { return nil }
     let node = design.node(of: step)
     let work = design.steps(in: step).filter(design.bearsWork)
-    guard design.changesState(work),
+    guard design.index.changesState(work),
       work.contains(where: { node.work == .durable || design.repetitionByBlock(of: $0) != nil })
     else { return nil }
     return Finding(

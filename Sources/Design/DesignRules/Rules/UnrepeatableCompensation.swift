@@ -64,6 +64,7 @@ enum UnrepeatableCompensation: Rule {
   /// already, so here the gap counts.
   private static func isRepeatable(_ step: StepID, _ design: Design) -> Bool {
     guard design.isRecognised(step) else { return false }
+    if design.graph.usesRowInNode(step) { return true }
     let verb = design.graph[step].verb
     let reliesOnJournal = verb.ownEffect != nil && verb.identity == nil && design.node(of: step).work == .durable
     return !reliesOnJournal || design.protection(of: step).contains(.inbox)

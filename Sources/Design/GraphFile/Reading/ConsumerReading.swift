@@ -70,6 +70,8 @@ extension GraphAssembly {
 
     var reader = Reader(of: channel, in: graph)
     DeliveryTables.reader.read(keys, into: &reader)
+    // The consumer's own handling of errors replaces that of its platform.
+    if reader.onError != nil { reader.partial = .record }
     if keys["commit"]?.text == "batch" { reader.commit = .batch }
     if let interval = keys["commit"]?.duration, interval > .zero { reader.commit = .every(interval) }
     if graph[channel].kind == .topic, let start = keys["start"]?.word(StartPosition.self) { reader.start = start }
@@ -141,7 +143,7 @@ extension GraphAssembly {
         guard handlers != nil || builtInTrigger(entry.name, of: graph[node].kind) != nil else { return }
         return findings.error(.misplacedKey, at: pair.key, "`\(pair.name)` is for channels, and `\(name)` is not one")
       }
-      if ["start", "resume"].contains(pair.name), graph[channel].kind == .queue {
+      if ["start", "resume", "isolation"].contains(pair.name), graph[channel].kind == .queue {
         findings.error(.misplacedKey, at: pair.key, "`\(pair.name)` is for topics, and `\(name)` is a queue")
       } else if graph[node].kind == .stream,
         ["batch", "window", "partial", "commit", "pull", "resume"].contains(pair.name)
@@ -149,9 +151,28 @@ extension GraphAssembly {
         findings.error(
           .misplacedKey, at: pair.key, "`\(pair.name)` is not for stream jobs, which commit with their checkpoints",
           hint: "set the node's `checkpoint`")
+      } else if pair.name == "on_error" {
+        checkErrorResponse(pair, in: entry.value, of: node)
       } else if pair.name == "resume", pair.value.word(Reader.Resume.self) == .start {
         warnWithoutOffsets(channel, at: pair.value)
       }
+    }
+  }
+
+  private mutating func checkErrorResponse(_ pair: Pair, in reader: Item, of node: NodeID) {
+    if graph[node].kind == .stream {
+      findings.error(
+        .misplacedKey, at: pair.key, "`on_error` is not for stream jobs, which go back to their checkpoints",
+        hint: "set the node's `skip_poison`, or put the steps into a block with `on_error`")
+    } else if let partial = reader.pair("partial") {
+      findings.error(
+        .conflictingKeys, at: pair.key, "a reader has `partial` or `on_error`, not both",
+        hint: "keep `partial` if the platform redelivers a failed batch, and `on_error` if your code handles it",
+        see: (partial.key, "the other one"))
+    } else if graph[node].acknowledgement == .before, let word = pair.value.text, word == "retry" || word == "later" {
+      findings.error(
+        .conflictingKeys, at: pair.value, "`on_error: \(word)` needs the record, which `ack: before` has removed",
+        hint: "give the node `ack: after`, or put its steps into a block with `retry`")
     }
   }
 

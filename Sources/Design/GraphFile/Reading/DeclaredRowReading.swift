@@ -16,6 +16,7 @@ extension GraphAssembly {
       var row = DeclaredRow(name: intern(pair.name, at: pair.key), field: requiredField(pair.value["by"]) ?? NameID(0))
       if let field = pair.value["by"], field.text != nil, graph.isFresh(row.field) { reportFresh(row.field, at: field) }
       if !readValues(of: &row, pair.value) { faultyRows.insert(RowSet(row: graph.rows.count)) }
+      readStorage(of: &row, pair.value)
       rowPositions[pair.name] = graph.rows.count
       graph.rows.append(row)
       readInitial(of: graph.rows.count - 1, pair)
@@ -122,7 +123,7 @@ extension GraphAssembly {
 
   mutating func readEndings(_ item: Item) {
     for pair in item["ends"]?.pairs ?? [] {
-      guard let row = declaredRow(pair.key) else { continue }
+      guard let row = lastingRow(pair.key) else { continue }
       graph.expectations.ends.append(.init(row: row, states: states(pair.value, of: row)))
     }
   }

@@ -147,6 +147,7 @@ extension GraphAssembly {
     if channelIDs[text] != nil { return intern(text, at: item) }
     if unread.mayInclude(text) { return nil }
     if rowPositions[text] != nil {
+      guard lastingRow(item) != nil else { return nil }
       findings.error(
         .unknownName, at: item, "`\(shortened(text))` is a row, and a write with `to` or `add` is no effect",
         hint: "name its state under `ends` or `implies`: `{\(shortened(text)): STATE}`")
@@ -290,6 +291,7 @@ extension GraphAssembly {
     }
     warnAboutLookalikes(design)
     warnAboutWaits()
+    warnAboutMessageDelays(design)
     warnAboutIdleRows(design)
   }
 

@@ -65,6 +65,7 @@ struct GraphAssembly {
     readNodes()
     readDeclaredRows()
     readAllSteps()
+    checkRowStorage()
     readTriggers()
     readConsumers()
     checkBusyPolicies()

@@ -37,7 +37,7 @@ extension GraphAssembly {
     if pairs.count > 1 {
       findings.error(.conflictingKeys, at: pairs[1].key, "a term names one row", hint: "terms cannot be combined")
     }
-    guard let pair = pairs.first, let row = declaredRow(pair.key) else { return nil }
+    guard let pair = pairs.first, let row = lastingRow(pair.key) else { return nil }
     let states = states(pair.value, of: row)
     return states.isEmpty ? nil : .row(row, states)
   }

@@ -137,7 +137,7 @@ extension GraphAssembly {
       guard let value = keys.written[key], value.text == word, keys.defaults[key]?.text != word else { continue }
       requireDurable(id, for: "\(key): \(word)", at: value)
     }
-    for key in ["attempts", "resume", "pinned"] + (graph[id].kind == .stream ? [] : ["takeover"]) {
+    for key in ["attempts", "resume", "pinned", "on_restart"] + (graph[id].kind == .stream ? [] : ["takeover"]) {
       guard let pair = keys.written.pair(key), Tables.node.otherHome(of: pair) == nil else { continue }
       requireDurable(id, for: key, at: pair.key)
     }

@@ -85,6 +85,8 @@ extension GraphAssembly {
     } else if let add = item.pair("add"), declared.range == nil {
       findings.error(.misplacedKey, at: add.key, "`add` is for counters, and `\(name)` has no `range`")
     }
+    // Nobody outside the process sees a write to memory, so it is a transition and never an effect.
+    if declared.isInMemory, !declared.hasValue, access?.change == nil { access?.change = .set(.found) }
     guard declared.hasValue, access?.change == nil else { return }
     access?.change = .keep
     let isMisspelt = item.pairs?.contains { StepTables.steps.table("write")?.key($0.name) == nil } ?? false
@@ -98,10 +100,12 @@ extension GraphAssembly {
   private mutating func check(_ access: RowAccess, of id: StepID, at row: Pair) {
     let (item, handler) = (sources.steps[id.index], graph[id].handler)
     let node = graph[graph[handler].node]
-    if node.kind == .stream {
+    if node.kind == .stream, access.declared == nil {
+      let name = shortened(graph[id].rowName.map { graph[$0] } ?? "NAME")
+      let declaration = "{by: \(shortened(graph[access.field])), in: \(shortened(node.name))}"
       findings.error(
-        .misplacedKey, at: row.key, "`row` is not for stream jobs: their state is partitioned by key, and has no races",
-        hint: "use `key`, or move the step to a service that owns the database")
+        .misplacedKey, at: row.key, "a stream job cannot use the rows of a database",
+        hint: "declare it as the job's state, `rows: {\(name): \(declaration)}`, or move the step to a service")
     } else if case .read(let name, _?, _) = graph[id].verb {
       findings.error(
         .misplacedKey, at: row.key, "`row` is for the node's own database, and `\(shortened(graph[name]))` is a table",
@@ -123,7 +127,8 @@ extension GraphAssembly {
         .missingKey, at: otherwise.key, "`else` needs `\(guardKey)`: no other write is refused",
         hint: "add `\(guardKey)`, or remove `else`")
     }
-    if access.locks, node.work != .transactional, let lock = item.pair("lock"), !isWrittenInTransaction(id) {
+    let needsTransaction = access.locks && graph.rowStorage(at: id) == .database
+    if needsTransaction, node.work != .transactional, let lock = item.pair("lock"), !isWrittenInTransaction(id) {
       findings.error(
         .misplacedKey, at: lock.key, "`lock` needs a `tx`: outside of one, the lock ends with the read",
         hint: "put this read and the writes that depend on it into one `tx`")

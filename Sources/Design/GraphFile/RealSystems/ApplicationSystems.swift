@@ -17,7 +17,8 @@ extension RealSystem {
         backoff: [\(fourthPowers(0...9, plus: 15))], late_ack: accepted, remembers: deliveries, fifo: false, \
         dedup: none, retention: forever
         """,
-      reader: "pull: true", traits: Traits(renewsLease: false)),
+      reader: "pull: true", traits: Traits(renewsLease: false),
+      client: [ClientDefault(.concurrency, "5", "a server has five threads for each CPU, up to 20", see: "`WorkerCount`")]),
     RealSystem(
       name: "stripe_webhooks", title: "Stripe webhooks, live mode",
       defaults: """

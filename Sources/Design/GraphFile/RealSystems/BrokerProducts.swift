@@ -1,3 +1,4 @@
+import Primitives
 import ProgressGraph
 
 /// The defaults of open-source message brokers and logs.
@@ -12,7 +13,8 @@ extension RealSystem {
       reader: "prefetch: 2000", traits: Traits(parksExpired: true),
       tracing: Tracing(
         library: .amqplib, systems: ["rabbitmq"],
-        attributes: ["messaging.rabbitmq.destination.routing_key", "rabbit.queue"], hidesRejections: true)),
+        attributes: ["messaging.rabbitmq.destination.routing_key", "rabbit.queue"], hidesRejections: true),
+      client: [.unconfirmedAMQP]),
     RealSystem(
       name: "rabbitmq_classic", title: "RabbitMQ 4.3, classic queue",
       defaults: """
@@ -20,7 +22,8 @@ extension RealSystem {
         on_crash: requeue, fifo: false, dedup: none, retention: forever
         """,
       reader: "prefetch: 100000", traits: Traits(parksExpired: true),
-      tracing: Tracing(library: .amqplib, hidesRejections: true)),
+      tracing: Tracing(library: .amqplib, hidesRejections: true),
+      client: [.unconfirmedAMQP]),
     RealSystem(
       name: "rabbitmq_stream", title: "RabbitMQ stream",
       defaults: """
@@ -28,41 +31,52 @@ extension RealSystem {
         backoff: 0s, counts: failures, on_crash: requeue, fifo: true, dedup: none, retention: forever, start: latest
         """,
       reader: "resume: start, max_deliveries: 1", facts: ProductFacts(offsetKeeper: .reader),
-      tracing: Tracing(library: .amqplib, hidesRejections: true)),
+      tracing: Tracing(library: .amqplib, hidesRejections: true),
+      client: [.unconfirmedAMQP]),
     RealSystem(
       name: "kafka", title: "Apache Kafka, consumer group of the Java client",
       defaults: "\(kafkaTopic), lease: 45s, max_hold: 5m, fifo: true, dedup: session",
       reader: "commit: 5s, prefetch: 500", functionReader: "batch: 100, window: 500ms, partial: all, commit: batch",
-      facts: ProductFacts(assumption: "finishes each poll within `max_hold`, and seeks back to a record that fails"),
-      tracing: Tracing(library: .brave, systems: ["kafka"], attributes: ["kafka.topic"])),
+      tracing: Tracing(library: .brave, systems: ["kafka"], attributes: ["kafka.topic"]),
+      client: [.bufferedKafkaSend, .kafkaPoll, .skippedInKafka, .uncommittedReads(see: "isolation.level")]),
     RealSystem(
       name: "kafka_librdkafka", title: "Apache Kafka, consumer group of librdkafka",
       defaults: "\(kafkaTopic), lease: 45s, max_hold: 5m, fifo: true, dedup: none",
       reader: "commit: 5s, prefetch: 100000", consumer: "ack: poll",
-      tracing: Tracing(library: .brave)),
+      tracing: Tracing(library: .brave),
+      client: [
+        ClientDefault(
+          .confirmation, "false", "`produce()` only buffers, and gives up after five minutes, even in `flush()`",
+          see: "what reads the delivery report, and `message.timeout.ms`", givesUpAfter: .seconds(300)),
+        .skippedInKafka,
+      ]),
     RealSystem(
       name: "kafka_spring", title: "Spring for Apache Kafka",
       defaults: """
         \(kafkaTopic), lease: 45s, max_hold: 5m, max_deliveries: 10, counts: failures, backoff: 0s, fifo: true, \
         dedup: session
         """,
-      // No `batch`: the later records of a batch overtake one that fails, and in Spring they wait for it.
       reader: "commit: batch",
-      facts: ProductFacts(assumption: "finishes each poll within `max_hold`"),
-      tracing: Tracing(library: .brave)),
+      tracing: Tracing(library: .brave),
+      client: [.bufferedKafkaSend, .kafkaPoll, .uncommittedReads(see: "isolation.level")]),
     RealSystem(
       name: "kafka_share", title: "Apache Kafka, share group",
       defaults: "\(kafkaTopic), lease: 30s, max_deliveries: 5, backoff: 0s, fifo: false, dedup: session",
       reader: "batch: 500, commit: batch, pull: true",
       traits: Traits(renewsLease: false),
-      facts: ProductFacts(assumption: "releases a record that fails"),
-      tracing: Tracing(library: .brave)),
+      tracing: Tracing(library: .brave),
+      client: [
+        .bufferedKafkaSend, .uncommittedReads(see: "share.isolation.level"),
+        ClientDefault(
+          .onError, "skip", "the next poll acknowledges a record that failed, and so skips it",
+          see: "`share.acknowledgement.mode`"),
+      ]),
     RealSystem(
       name: "pulsar", title: "Apache Pulsar, exclusive or failover subscription",
       defaults: "\(pulsarTopic), partitions: 1, fifo: true", reader: pulsarReader,
       traits: Traits(keepsUnread: false),
-      facts: ProductFacts(assumption: retriesInPlace),
-      tracing: Tracing(systems: ["pulsar"])),
+      tracing: Tracing(systems: ["pulsar"]),
+      client: [.overtakenInPulsar]),
     RealSystem(
       name: "pulsar_shared", title: "Apache Pulsar, shared subscription",
       defaults: "\(pulsarTopic), fifo: false", reader: pulsarReader,
@@ -71,7 +85,7 @@ extension RealSystem {
       name: "pulsar_key_shared", title: "Apache Pulsar, key-shared subscription",
       defaults: "\(pulsarTopic), fifo: key", reader: pulsarReader,
       traits: Traits(keepsUnread: false),
-      facts: ProductFacts(assumption: retriesInPlace)),
+      client: [.overtakenInPulsar]),
     RealSystem(
       name: "redis_stream", title: "Redis Streams, consumer group",
       defaults: """
@@ -98,7 +112,6 @@ extension RealSystem {
     kind: topic, log: {protocol: bookkeeper, ensemble: 2, write_quorum: 2, ack_quorum: 2}, lease: 30s, max_hold: \
     forever, backoff: [1m], counts: failures, on_crash: requeue, dedup: none, retention: forever, start: latest
     """
-  static let retriesInPlace = "retries a failed record before it takes the next"
   /// The Java client collects acknowledgements for 100 ms before it sends them.
   private static let pulsarReader: Defaults = "commit: 100ms, prefetch: 1000"
 }

@@ -1,3 +1,4 @@
+import Primitives
 import ProgressGraph
 
 /// The defaults of the message brokers of Google Cloud and Azure.
@@ -11,7 +12,8 @@ extension RealSystem {
         """,
       reader: "prefetch: 1000", traits: Traits(deliveriesBeforeParking: 5, keepsUnread: false, hasOffsets: false),
       facts: pubSub,
-      tracing: Tracing(library: .pubSub, systems: ["gcp_pubsub"], namesSubscriptions: true)),
+      tracing: Tracing(library: .pubSub, systems: ["gcp_pubsub"], namesSubscriptions: true),
+      client: pubSubClient),
     RealSystem(
       name: "pubsub_ordered", title: "Google Pub/Sub with ordering keys",
       defaults: """
@@ -21,7 +23,8 @@ extension RealSystem {
       reader: "partial: rest, prefetch: 1000",
       traits: Traits(deliveriesBeforeParking: 5, keepsUnread: false, hasOffsets: false),
       facts: pubSub,
-      tracing: Tracing(library: .pubSub, namesSubscriptions: true)),
+      tracing: Tracing(library: .pubSub, namesSubscriptions: true),
+      client: pubSubClient),
     RealSystem(
       name: "servicebus", title: "Azure Service Bus queue",
       defaults: """
@@ -37,7 +40,11 @@ extension RealSystem {
         fifo: true, dedup: none, retention: forever
         """,
       facts: serviceBus,
-      tracing: Tracing(library: .serviceBus, namesSubscriptions: true)),
+      tracing: Tracing(library: .serviceBus, namesSubscriptions: true),
+      client: [
+        ClientDefault(
+          .concurrency, "8", "the .NET processor works on eight sessions at once", see: "`MaxConcurrentSessions`")
+      ]),
     RealSystem(
       name: "eventhubs", title: "Azure Event Hubs",
       defaults: """
@@ -49,6 +56,12 @@ extension RealSystem {
       facts: ProductFacts(offsetKeeper: .readerOrPlatform, maxima: "retention: 90d")),
   ]
 
+  private static let pubSubClient = [
+    ClientDefault(
+      .confirmation, "false", "`publish()` only buffers", see: "what reads the result of `publish()`",
+      givesUpAfter: .seconds(600)),
+    .threads(10, see: "the `scheduler` and `flow_control` of `subscribe()` in Python"),
+  ]
   private static let pubSub = ProductFacts(maxima: "lease: 10m, retention: 31d, max_deliveries: 100")
   private static let serviceBus = ProductFacts(maxima: "lease: 5m, dedup: 7d")
 }

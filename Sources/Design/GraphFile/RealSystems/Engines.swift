@@ -3,8 +3,6 @@ import ProgressGraph
 
 /// The defaults of workflow engines and stream processors.
 extension RealSystem {
-  private static let namedStarts = "gets the same execution id from a repeated start (else: `dedup_window: none`)"
-
   static let workflowEngines: [RealSystem] = [
     RealSystem(
       name: "temporal", title: "Temporal",
@@ -20,21 +18,23 @@ extension RealSystem {
         work: durable, retry: 69, backoff: 500ms, max_backoff: 60s, exhausted: pause, dedup_window: 24h, late: joins, \
         timeout: 11m
         """,
-      facts: ProductFacts(assumption: namedStarts)),
+      client: [.randomStartID(see: "the idempotency key or workflow id of each start")]),
     RealSystem(
       name: "step_functions", title: "AWS Step Functions, Standard",
       defaults: """
         work: durable, retry: 0, backoff: 1s, max_backoff: none, exhausted: fail, dedup_window: 90d, managed: true, \
         timeout: none
         """,
-      facts: ProductFacts(assumption: namedStarts, fixed: ["dedup_window"])),
+      facts: ProductFacts(fixed: ["dedup_window"]),
+      client: [.randomStartID(see: "the `name` in `StartExecution`")]),
     RealSystem(
       name: "step_functions_express", title: "AWS Step Functions, Express",
       defaults: """
         work: none, retry: 0, backoff: 1s, max_backoff: none, exhausted: fail, dedup_window: none, managed: true, \
         timeout: none, max_runtime: 5m
         """,
-      facts: ProductFacts(fixed: ["dedup_window"], maxima: "max_runtime: 5m")),
+      facts: ProductFacts(fixed: ["dedup_window"], maxima: "max_runtime: 5m"),
+      client: [ClientDefault(.concurrency, "100", "executions run in parallel", see: "what limits their starts")]),
     RealSystem(
       name: "lambda_durable", title: "AWS Lambda durable functions",
       defaults: """
@@ -42,13 +42,14 @@ extension RealSystem {
         dedup_window: 14d, timeout: 15m, max_runtime: none
         """,
       consumer: "dedup_window: none, ack: end",
-      facts: ProductFacts(assumption: namedStarts, maxima: "dedup_window: 90d")),
+      facts: ProductFacts(maxima: "dedup_window: 90d"),
+      client: [.randomStartID(see: "the execution name of each invocation")]),
     RealSystem(
       name: "durable_functions", title: "Azure Durable Functions",
       defaults: """
         work: durable, retry: 0, factor: 1, max_backoff: none, exhausted: fail, dedup_window: running, timeout: 30m
         """,
-      facts: ProductFacts(assumption: namedStarts)),
+      client: [.randomStartID(see: "the instance id of each start")]),
     RealSystem(
       name: "inngest", title: "Inngest",
       defaults: """
@@ -62,7 +63,8 @@ extension RealSystem {
       defaults: """
         work: durable, retry: 0, backoff: 1s, max_backoff: 1h, exhausted: fail, dedup_window: forever, timeout: none, \
         attempts: worker, takeover: never
-        """),
+        """,
+      client: [.randomStartID(see: "the workflow id of each start (`SetWorkflowID`)")]),
     RealSystem(
       name: "camunda", title: "Camunda 8",
       defaults: """
@@ -80,7 +82,8 @@ extension RealSystem {
       defaults: """
         work: durable, retry: 0, backoff: 500ms, max_backoff: 128s, jitter: 1s, exhausted: fail, dedup_window: none, \
         timeout: none, takeover: never, resume: checkpoint
-        """),
+        """,
+      client: [ClientDefault(.onRestart, "abandon", "nothing resumes a thread", see: "whether the program calls `invoke(None, config)` for open threads when it starts")]),
   ]
 
   static let streamEngines: [RealSystem] = [
@@ -88,14 +91,17 @@ extension RealSystem {
       name: "kafka_streams", title: "Kafka Streams",
       defaults: "kind: stream, guarantee: at_least_once, checkpoint: 30s, transaction_timeout: none, state: kept",
       reader: "start: earliest",
-      traits: Traits(exactlyOnce: "checkpoint: 100ms, transaction_timeout: 10s, offsets: transaction, state: rewound")),
+      traits: Traits(exactlyOnce: "checkpoint: 100ms, transaction_timeout: 10s, offsets: transaction, state: rewound", exactlyOnceReadsCommitted: true),
+      client: [.uncommittedReads(see: "isolation.level")]),
     RealSystem(
       name: "flink", title: "Apache Flink with Kafka",
       defaults: "kind: stream, guarantee: none, transaction_timeout: 15m",
-      reader: "start: earliest", required: [.checkpoint]),
+      reader: "start: earliest", required: [.checkpoint],
+      client: [.uncommittedReads(see: "isolation.level")]),
     RealSystem(
       name: "spark", title: "Spark Structured Streaming",
       defaults: "kind: stream, guarantee: at_least_once, checkpoint: 1s, transaction_timeout: none",
-      reader: "start: latest", facts: ProductFacts(fixed: ["guarantee"])),
+      reader: "start: latest", facts: ProductFacts(fixed: ["guarantee"]),
+      client: [.uncommittedReads(see: "kafka.isolation.level")]),
   ]
 }

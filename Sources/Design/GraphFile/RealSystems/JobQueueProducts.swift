@@ -12,7 +12,8 @@ extension RealSystem {
         """,
       reader: "prefetch: 3",
       consumer: "ack: before", traits: Traits(renewsLease: false),
-      tracing: Tracing(library: .celery, attributes: ["celery.action"], guess: "that Celery's broker is Redis")),
+      tracing: Tracing(library: .celery, attributes: ["celery.action"], guess: "that Celery's broker is Redis"),
+      client: [.celeryPool]),
     RealSystem(
       name: "celery_rabbitmq", title: "Celery on RabbitMQ 4.2, classic queue",
       defaults: """
@@ -21,7 +22,8 @@ extension RealSystem {
         retention: forever
         """,
       reader: "prefetch: 3", consumer: "ack: before",
-      tracing: Tracing(library: .celery)),
+      tracing: Tracing(library: .celery),
+      client: [.celeryPool, ClientDefault(.confirmation, "false", "Celery asks for no confirmation", see: "`confirm_publish` in `broker_transport_options`")]),
     RealSystem(
       name: "celery_sqs", title: "Celery on Amazon SQS",
       defaults: """
@@ -31,15 +33,17 @@ extension RealSystem {
       reader: "prefetch: 3",
       consumer: "ack: before", traits: Traits(renewsLease: false),
       facts: ProductFacts(maxima: sqsMaxima),
-      tracing: Tracing(library: .celery)),
+      tracing: Tracing(library: .celery),
+      client: [.celeryPool]),
     RealSystem(
       name: "sidekiq", title: "Sidekiq",
       defaults: """
         kind: queue, \(redisLog), max_hold: forever, max_deliveries: 26, dlq: \
         true, backoff: [\(fourthPowers(0...24, plus: 15))], remembers: deliveries, fifo: false, dedup: none, \
-        retention: forever
+        retention: forever, on_shutdown: requeue
         """,
-      consumer: "ack: fetch"),
+      consumer: "ack: fetch",
+      client: [.threads(5, see: "`concurrency` in `sidekiq.yml`")]),
     RealSystem(
       name: "bullmq", title: "BullMQ",
       defaults: """
@@ -66,8 +70,9 @@ extension RealSystem {
       name: "solid_queue", title: "Solid Queue",
       defaults: """
         kind: queue, log: {protocol: raft, replicas: 1}, lease: 5m, max_hold: forever, max_deliveries: 1, dlq: true, \
-        backoff: 0s, remembers: deliveries, fifo: false, dedup: none, retention: forever
-        """),
+        backoff: 0s, remembers: deliveries, fifo: false, dedup: none, retention: forever, on_shutdown: requeue
+        """,
+      client: [.threads(3, see: "`threads` in `queue.yml`")]),
   ]
 
   /// A list of backoff waits, each n⁴ seconds plus a constant.

@@ -24,9 +24,6 @@ public struct ProductFacts: Sendable {
   /// True if a failure destination other than a bucket gets only a failed batch's stream position, not its records.
   public var deadLettersArePositions = false
   public var offsetKeeper = OffsetKeeper.broker
-  /// What the model takes for granted of a service that reads this product, or of a node on this engine, although the
-  /// real default differs. It follows the node's name in a sentence.
-  public var assumption: String?
   /// The provider's term for the setting that adds a dead-letter queue.
   public var deadLetterSetting = "dead-letter policy"
   /// The graph file settings that the real product does not let its users change.

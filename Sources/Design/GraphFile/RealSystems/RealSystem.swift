@@ -19,6 +19,8 @@ struct RealSystem: Sendable {
   var traits = Traits()
   var facts = ProductFacts()
   var tracing = Tracing()
+  /// Where its usual client library is by default less careful than the model.
+  var client: [ClientDefault] = []
 
   /// Behaviour of a real system that depends on other settings, or that no graph file setting can express.
   struct Traits: Sendable {
@@ -50,6 +52,8 @@ struct RealSystem: Sendable {
     var assumesTimeout = false
     /// The default settings that apply instead when a node has `guarantee: exactly_once`.
     var exactlyOnce: Defaults = ""
+    /// True if `guarantee: exactly_once` also makes the engine read only committed records.
+    var exactlyOnceReadsCommitted = false
   }
 
   enum RequiredKey: String, Sendable {

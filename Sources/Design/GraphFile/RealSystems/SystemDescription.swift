@@ -4,6 +4,7 @@ import Primitives
 package struct SystemDescription: Sendable {
   package let title: String
   package let settings: [String]
+  package let clientDefaults: [String]
   package let provenance: String
 
   package init?(_ name: String) {
@@ -11,16 +12,12 @@ package struct SystemDescription: Sendable {
     guard let system = product ?? RealSystem.engines.first(where: { $0.name == name }) else { return nil }
     title = system.title
     settings = system.settingSentences(isProduct: product != nil) + system.traits.sentences
+    clientDefaults = system.client.map { "`\($0.written)`: by default, \($0.behaviour). Look at \($0.realSetting)." }
     provenance = system.provenance
   }
 }
 
 extension RealSystem {
-  fileprivate var provenance: String {
-    guard let verifiedAgainst else { return "Taken from documentation and source code. It was not run." }
-    return "Verified against \(verifiedAgainst), on one server. `Scripts/conformance \(name)` repeats the experiments."
-  }
-
   fileprivate func settingSentences(isProduct: Bool) -> [String] {
     let places: [(name: String, keys: Defaults)] = [
       (isProduct ? "The channel" : "The node", defaults), ("A reader that is a function", functionReader ?? ""),
@@ -48,6 +45,7 @@ extension RealSystem.Traits {
       keepsUnread ? nil : "As a `dlq` without a consumer, it loses what it receives.",
       assumesTimeout ? "The assumed `timeout` grows to twice the time that a step takes without faults." : nil,
       exactlyOnce.text.isEmpty ? nil : "With `guarantee: exactly_once`: `{\(exactlyOnce.text)}`",
+      exactlyOnceReadsCommitted ? "With `guarantee: exactly_once`, it reads only committed records." : nil,
       keyedStartMemory.map {
         "A start with a `key` is remembered for \($0.microseconds / SimDuration.hours(1).microseconds)h."
       },

@@ -50,6 +50,11 @@ enum DeliveryTables {
         progress as failed.
         """, in: .stored(\Channel.onCrash)),
     .init(
+      "on_shutdown", .word(of: ShutdownResponse.self), "What becomes of work that outlasts the `grace` of a deploy.",
+      default: "`kill`",
+      details: "It ends as in a crash, or the consumer puts its records back, which uses up no delivery.",
+      in: .stored(\Channel.onShutdown)),
+    .init(
       "on_timeout", .word(of: TimeoutResponse.self), "What a consumer does when it has exceeded `max_hold`.",
       default: "`continue`",
       details: "With `stop`, the instance releases all its deliveries, and takes no more until it is restarted.",
@@ -104,8 +109,8 @@ enum DeliveryTables {
 
   private static let batches: [Table.Key] = [
     .init(
-      "batch", .count(1...10_000), "Records in one attempt.", default: "`1`",
-      details: "`latency` is spent on each; `max_runtime` covers them all.", in: .stored(\Reader.batch)),
+      "batch", .count(1...10_000), "Records in one attempt or poll.", default: "`1`",
+      details: "`latency` is spent on each; `max_runtime` and `max_hold` cover them all.", in: .stored(\Reader.batch)),
     .init(
       "window", .duration, "How long a batch is filled, while the lease runs.", default: "`0s`",
       in: .stored(\Reader.window)),
@@ -114,6 +119,17 @@ enum DeliveryTables {
       default: "`record`",
       details: "Only that one, also later ones, or the whole batch. With `all`, the first failure ends the attempt.",
       in: .stored(\Reader.partial)),
+    .init(
+      "on_error", .word(of: Reader.ErrorResponse.self), "What the consumer's code does with a record that fails.",
+      default: "the broker redelivers it",
+      details: """
+        `retry`: tries it again before it goes on, so a batch keeps its order. `skip`: acknowledges it. `skip_rest`: \
+        also the rest of the batch. `later`: later records overtake it. Not with `partial`, or in a stream job.
+        """, in: .stored(\Reader.onError)),
+    .init(
+      "isolation", .word(of: Reader.Isolation.self), "Whether the reader of a topic waits for a stream job's commit.",
+      default: "`read_committed`", details: "With `read_uncommitted`, it also gets output that a restart aborts.",
+      in: .stored(\Reader.isolation)),
     .init(
       "commit", .scalar([.word(["record", "batch"]), .duration]), "When acknowledgements become final.",
       default: "`record`", details: "After a crash, all later records are redelivered.", in: .derived(\Reader.commit)),

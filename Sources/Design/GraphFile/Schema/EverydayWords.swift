@@ -110,6 +110,12 @@ struct EverydayWords: Sendable {
     if pair.name == "unique", table.key("unique") != nil, let field = value.validName {
       return "write a list: `unique: [\(shortened(field))]`"
     }
+    if pair.name == "isolation", table.key("tx") != nil, value.text == Reader.Isolation.readUncommitted.rawValue {
+      return "dirty reads of a database are not modelled; the weakest level is `read_committed`"
+    }
+    if pair.name == "on_error", table.noun == DeliveryTables.reader.noun, value.text == "ignore" {
+      return "write `on_error: skip`"
+    }
     if table.noun == Tables.scenario.noun { return advice(onEnding: pair) }
     guard table.noun == Tables.node.noun, let first = value.pairs?.first else { return nil }
     if pair.name == "instances" { return leastInstances }
@@ -174,6 +180,8 @@ struct EverydayWords: Sendable {
 
   private static let sharedDatabase = "to read what another node wrote, `call` it or see `headway explain rows`"
   private static let orderKey = "leave it out here; for the order of messages, give their channel `key: VALUE`"
+  private static let expiryAdvice =
+    "remove it here; if a step depends on it, declare the row: `rows: {NAME: {by: FIELD, expires: 5m}}`"
   private static let notModelled = "leave it out: the model does not depend on it"
 
   private static let retryWords = [
@@ -209,7 +217,8 @@ struct EverydayWords: Sendable {
   ]
 
   /// The first entry that applies counts. A later one with advice serves a word that stands beside its key.
-  private static let keys = graphKeys + workflowKeys + stepKeys + nodeKeys + channelKeys + expectationKeys + faultKeys
+  private static let keys =
+    graphKeys + workflowKeys + stepKeys + nodeKeys + channelKeys + readerKeys + rowKeys + expectationKeys + faultKeys
   /// For lookup only. Most unknown keys are none of these, and a file can have thousands.
   private static let keyWords = Set(keys.flatMap(\.words))
 
@@ -262,8 +271,10 @@ struct EverydayWords: Sendable {
     .init(writeWords, "write"),
     .init("\(databaseWords) into", "write", "leave it out: \(ownDatabase); \(sharedDatabase)"),
     .init("\(databaseWords) from", "read", "leave it out: \(ownDatabase); \(sharedDatabase)"),
-    .init("confirm confirms publisher_confirms", "event", "leave it out: a step waits for the broker to confirm"),
-    .init("ttl expires", "read", notModelled), .init("ttl expires", "write", notModelled),
+    .init(
+      "confirm confirms publisher_confirms", "event",
+      "write `await: true` if it waits for the broker, or else `await: false`"),
+    .init("ttl expires", "read", expiryAdvice), .init("ttl expires", "write", expiryAdvice),
     .init(
       "idempotency_key dedup_key dedupe_key deduplication_id message_deduplication_id workflow_id", "key"),
     .init("compensate compensation rollback", "undo", "write the step that undoes it: `undo: {call: NAME}`"),
@@ -372,6 +383,16 @@ struct EverydayWords: Sendable {
     .init("min_insync_replicas min_isr", "product", "write `log: {protocol: kafka, min_isr: VALUE}`"),
     .init("batch_size batch", "product", "move it to the consumer: `trigger: {CHANNEL: {batch: VALUE}}`"),
     .init("description", "product", "write it as a `#` comment"),
+  ]
+
+  private static let readerKeys: [EverydayWords] = [
+    .init("max_poll_records max.poll.records", "batch"), .init("isolation_level isolation.level", "isolation"),
+  ]
+
+  private static let rowKeys: [EverydayWords] = [
+    .init("ttl ttl_seconds expiry expires_after window retention", "expires"),
+    .init("in_memory local volatile", "memory"),
+    .init("node owner job", "expires", "write `in: VALUE`"),
   ]
 
   private static let expectationKeys: [EverydayWords] = [

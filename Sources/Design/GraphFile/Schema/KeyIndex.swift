@@ -64,6 +64,11 @@ package enum KeyIndex {
 
   package static var keysOfNode: [Description] { descriptions(in: Tables.node, except: ["do", "handlers"]) }
 
+  package static var keysOfReader: [Description] { descriptions(in: DeliveryTables.reader, except: []) }
+
+  /// Without `in` and `memory`, which the editor sets together.
+  package static var keysOfRow: [Description] { descriptions(in: RowTables.declaration, except: ["in", "memory"]) }
+
   package static func keys(ofChannel kind: String) -> [Description] {
     descriptions(in: Tables.channels.tables.first { $0.name == kind }?.table, except: ["kind"])
   }

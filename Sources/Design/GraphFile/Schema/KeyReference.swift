@@ -5,7 +5,7 @@ extension GraphReader {
   /// Leaves out logs, budgets and the faults of scenarios, which a design derived from code does not need.
   package static func keyReference() -> String {
     let steps = StepTables.steps.tables.map(\.table)
-    let topLevel = ["name", "summary", "nodes", "channels", "workflow", "expect", "max_outage", "allow"]
+    let topLevel = ["name", "summary", "nodes", "channels", "rows", "workflow", "expect", "max_outage", "allow"]
     let sections = [
       section("Top level", topLevel.compactMap(Tables.graph.key)),
       section("A node", Tables.node.keys),
@@ -13,6 +13,7 @@ extension GraphReader {
       section("Queues and topics", Tables.queue.keys.filter { $0.name != "kind" && Tables.topic.key($0.name) != nil }),
       section("Only queues", Tables.queue.keys.filter { $0.name == "kind" || Tables.topic.key($0.name) == nil }),
       section("Only topics", Tables.topic.keys.filter { $0.name == "kind" || Tables.queue.key($0.name) == nil }),
+      section("A row: `rows: {NAME: {…}}`", RowTables.declaration.keys),
       section("Every step", steps[0].keys.filter { key in steps.allSatisfy { $0.key(key.name) != nil } }),
       verbs(steps),
       section("`workflow`", Tables.workflow.keys),

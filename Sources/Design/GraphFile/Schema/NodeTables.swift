@@ -90,6 +90,10 @@ extension Tables {
       "When another instance of a durable node or a stream job resumes the work of one that crashed.", default: "`1s`",
       in: .stored(\Node.takeover)),
     .init(
+      "on_restart", .word(of: RestartResponse.self), "What becomes of the open runs of a durable node after a crash.",
+      default: "`resume`", details: "With `abandon`, they stay in the journal, and nothing resumes them.",
+      in: .stored(\Node.onRestart)),
+    .init(
       "resume", .word("wait", "checkpoint"), "Where a durable run resumes when a wait is over.", default: "`wait`",
       details: "See [waits and signals](graph-file.md#waits-and-signals)."),
     .init(

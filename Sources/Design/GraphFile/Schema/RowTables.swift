@@ -25,13 +25,25 @@ enum RowTables {
       .init(
         "initial", state, "Its value when its first trigger starts.", default: "`missing`; a counter: `0`",
         in: .computed { (row: DeclaredRow) in row.name(of: row.initial) }),
+      .init(
+        "in", .anyName, "The stream job or durable node whose state it is.", default: "the shared database",
+        details: "Only that node uses it. See [where a row lives](graph-file.md#where-a-row-lives).",
+        in: .derived(\DeclaredRow.owner)),
+      .init(
+        "memory", .flag, "Each instance has its own copy, and loses it in a crash.", default: "`false`",
+        details: "It needs `in`, which can then name any node with steps but a client.",
+        in: .computed { (row: DeclaredRow) in row.isInMemory ? true : nil }),
+      .init(
+        "expires", .duration, "After this long without a write, it is back at `initial`.",
+        details: "A stream job measures it by the append times of its records. See [expiry](graph-file.md#expiry).",
+        in: .derived(\DeclaredRow.expires)),
     ])
 
   // MARK: Steps
 
   static let row = Table.Key(
     "row", .anyName, "The field whose value says which row.", default: "of a declared row, its `by`",
-    details: "Unlike `key`, it skips nothing and gives no order. Not in stream jobs. See [rows](graph-file.md#rows).",
+    details: "Unlike `key`, it skips nothing and gives no order. See [rows](graph-file.md#rows).",
     in: .derived(\Step.row?.field))
 
   static let write: [Table.Key] = [

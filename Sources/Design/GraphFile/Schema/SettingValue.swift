@@ -28,12 +28,16 @@ extension WorkControl: WordSetting {}
 extension PoisonPolicy: WordSetting {}
 extension DeliveryCount: WordSetting {}
 extension CrashResponse: WordSetting {}
+extension ShutdownResponse: WordSetting {}
+extension RestartResponse: WordSetting {}
 extension TimeoutResponse: WordSetting {}
 extension DeliveryMemory: WordSetting {}
 extension DelayPlace: WordSetting {}
 extension BusyPolicy: WordSetting {}
 extension Overflow: WordSetting {}
 extension Reader.Partial: WordSetting {}
+extension Reader.ErrorResponse: WordSetting {}
+extension Reader.Isolation: WordSetting {}
 
 extension Bool: ScalarSetting {
   static func value(of item: Item) -> Bool? { item.flag }
@@ -90,6 +94,10 @@ extension Optional: ScalarSetting where Wrapped: ScalarSetting {
 
 extension NameID: SettingValue {
   func spelling(in graph: Graph) -> String? { graph[self] }
+}
+
+extension NodeID: SettingValue {
+  func spelling(in graph: Graph) -> String? { graph[self].name }
 }
 
 extension ChannelID: SettingValue {

@@ -9,7 +9,7 @@ extension Graph {
   /// (docs/pass.md#what-a-pass-assumes).
   var assumptions: [String] {
     let ofKeys = [uniqueAssumption, keyAssumption, secondStartAssumption]
-    let others = [answerAssumption, responseTimeAssumption, isolationAssumption, freshReadAssumption]
+    let others = [answerAssumption, responseTimeAssumption, isolationAssumption, freshReadAssumption, delayAssumption]
     return (ofKeys + others).compactMap(\.self) + senderAssumptions + assumptionsAboutNodes
   }
 
@@ -43,6 +43,16 @@ extension Graph {
       let senders = (link.senders.count > 1 ? "one of " : "") + list(names(ofStarts: link.senders))
       return "\(senders) signals each run that waits at \(list([FaultText(graph: self).path(of: link.wait)]))"
     }
+  }
+
+  private var delayAssumption: String? {
+    guard !isOnPlatform else { return nil }
+    let queues = steps.compactMap { step -> String? in
+      guard case .send(let send) = step.verb, send.delay > .zero, self[send.channel].hasOneDelay else { return nil }
+      return self[send.channel].name
+    }
+    guard !queues.isEmpty else { return nil }
+    return "the `delay` of sends to \(list(queues)) is the queue's `DelaySeconds` (a FIFO message has none of its own)"
   }
 
   private var uniqueAssumption: String? {
@@ -86,7 +96,7 @@ extension Graph {
 
   private func assumptions(about handler: HandlerID) -> [String] {
     let (node, channels) = (self[self[handler].node], self[handler].channels)
-    var all: [String?] = []
+    var all: [String] = []
     if channels.contains(where: { storesOwnOffset(handler, in: $0) }) {
       all.append("stores its own offset and resumes there")
     }
@@ -95,13 +105,7 @@ extension Graph {
       let limit = reader(handler, of: channel).limit(at: node)
       if limit?.deliveries != 1 || limit?.then == .park { all.append("retries or parks a failed record itself") }
     }
-    // A platform or a framework reads for functions and stream jobs.
-    if node.kind != .function, node.kind != .stream { all += channels.map { self[$0].productFacts.assumption } }
-    // A template says how its workflows are started.
-    if !isOnPlatform, node.startMemory != StartMemory.none {
-      all.append(ProductFacts.of(engine: node.engine)?.assumption)
-    }
-    return all.compactMap(\.self)
+    return all
   }
 
   private func storesOwnOffset(_ handler: HandlerID, in channel: ChannelID) -> Bool {

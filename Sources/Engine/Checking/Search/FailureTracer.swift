@@ -56,7 +56,7 @@ package struct FailureTracer {
     scenario.anomalies[position].origin?.necessaryFaults = necessary
   }
 
-  private mutating func traced(_ found: ViolationReport, pace: () -> Pace) -> ViolationReport {
+  mutating func traced(_ found: ViolationReport, pace: () -> Pace) -> ViolationReport {
     let graph = deployment.graph
     var violation = found
     if let path = found.path {

@@ -193,6 +193,7 @@ extension Lab {
       report.search?.rounds.leave(.noFault, because: .limit)
     }
     report.assumptions = graph.assumptions
+    report.untriedDefaults = loaded.untriedDefaults
     let isJudged = report.search?.isComplete ?? !report.scenarios.isEmpty
     if isJudged, isAll {
       let all = Sometimes.all(in: deployment.graph)

@@ -14,6 +14,9 @@ extension BrokerMachine {
       offerUntaken(to: consumer, into: &out)
       return serve(consumer, into: &out)
     }
+    for earlier in recordsCovered(by: found.entry, in: found.lane, isOpen: { $0.holder != nil }) {
+      commit(found.lane, earlier, into: &out)
+    }
     // Under `ack: before`, one acknowledgement covers the whole batch.
     let batch = deployment[consumer].acknowledgement == .before ? batch(lease) : []
     if batch.isEmpty { commit(found.lane, found.entry, into: &out) }
@@ -44,6 +47,10 @@ extension BrokerMachine {
     else { return }
     // A stream job's records are redelivered when its session with the broker ends, so they need no lease timer.
     if isStream(consumer) { out.disarm(.lease(lease)) }
+    for earlier in recordsCovered(by: entry, in: lane, isOpen: \.isHeld) {
+      guard let (number, _) = lanes[lane].entries[earlier].holder else { continue }
+      move(lane, earlier, to: .processed(number: number, consumer: consumer))
+    }
     move(lane, entry, to: .processed(number: lease, consumer: consumer))
     offerUntaken(to: consumer, into: &out)
     serve(into: &out)
@@ -56,6 +63,7 @@ extension BrokerMachine {
     let entries = wasRefused ? batch(lease) : (leased(lease) ?? successor(of: lease, at: holder)).map { [$0] } ?? []
     for (lane, entry) in entries where lanes[lane].entries[entry].lease.end == nil {
       guard case .leased(let number, let consumer, _) = lanes[lane].entries[entry].state else { continue }
+      if !wasRefused, number == lease { putBackRestOfPoll(lane, after: entry, into: &out) }
       move(lane, entry, to: .leased(number: number, consumer: consumer, isHeld: false))
       let isUntaken = wasRefused && settings.counts != .calls
       lanes[lane].update(entry) { $0.lease = LeaseState(end: isUntaken ? .untaken : .failed) }

@@ -14,6 +14,28 @@ extension BrokerMachine {
     serve(into: &out)
   }
 
+  /// Takes back the records of an instance that shuts down under `on_shutdown: requeue`.
+  func consumerShutDown(_ consumer: NodeID, returning leases: [UInt64], into out: inout LabOutbox) {
+    for lease in leases {
+      guard let (lane, entry) = leased(lease, by: consumer), case let record = lanes[lane].entries[entry],
+        record.lease.end == nil, !record.lease.isCommitted
+      else { continue }
+      out.observe(.client(.requeued(trigger(record.message, consumer: consumer))))
+      putBack(lane, entry, into: &out)
+    }
+    serve(into: &out)
+  }
+
+  /// Makes a delivered record ready again, without using up a delivery.
+  func putBack(_ lane: Int, _ entry: Int, into out: inout LabOutbox) {
+    lanes[lane].update(entry) { record in
+      record.deliveries -= 1
+      record.lease = LeaseState(batch: record.lease.batch, end: .untaken)
+    }
+    noteDelivery(lane, entry, into: &out)
+    revoke(lane, entry, into: &out)
+  }
+
   private func requeue(_ lease: UInt64, of consumer: NodeID, into out: inout LabOutbox) {
     guard let (lane, entry) = leased(lease, by: consumer), lanes[lane].entries[entry].lease.end == nil else { return }
     if isFetched(by: consumer) { return commit(lane, entry, into: &out) }

@@ -48,6 +48,7 @@ extension BrokerMachine {
     parked.id = parkedID(of: parked.id, by: consumer)
     parked.channel = dead
     parked.effect = nil
+    parked.isUncommitted = false
     out.send(.put(parked), to: deployment.broker(of: dead))
     out.arm(.parking(parked.id), after: .exactly(NodeMachine.pause(after: repeats)))
   }

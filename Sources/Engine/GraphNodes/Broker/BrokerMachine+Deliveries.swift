@@ -78,7 +78,11 @@ extension BrokerMachine {
     let stages: [LaneEntry.Stage] = [.held, .acknowledging, .returned, .delayed, .parking, .leaving]
     guard entry > 0 else { return false }
     for stage in stages {
-      if let first = lanes[lane].entries.firstIndex(in: stage), first < entry, holdsUp(lane, first) { return true }
+      var first = lanes[lane].entries.firstIndex(in: stage)
+      while let older = first, older < entry, isSetAside(lane, older) {
+        first = lanes[lane].entries.firstIndex(in: stage, from: older + 1)
+      }
+      if let first, first < entry, holdsUp(lane, first) { return true }
     }
     return false
   }
@@ -87,7 +91,7 @@ extension BrokerMachine {
     switch lanes[lane].entries[entry].state {
     case .processed: false
     case .acknowledging(_, let consumer): !isStream(consumer) && row(of: consumer).reader.prefetch == 0
-    case .ready, .delayed, .leased, .parking, .retiring, .exhausted: !isFilling(lane, entry)
+    case .ready, .delayed, .leased, .parking, .retiring, .exhausted: !isFilling(lane, entry) && !isSetAside(lane, entry)
     }
   }
 
@@ -105,7 +109,7 @@ extension BrokerMachine {
   /// The ordering groups that have a batch in flight. A failed batch's records are redelivered together, not singly.
   private func groupsWithBatchOut(_ lane: Int, _ order: TopicOrder) -> Set<UInt64> {
     guard candidates(for: lane).contains(where: { rows[$0].reader.batch > 1 }) else { return [] }
-    let leased = (lanes[lane].all(.held) + lanes[lane].all(.returned)).filter { !isFilling(lane, $0) }
+    let leased = (lanes[lane].all(.held) + lanes[lane].all(.returned)).filter { holdsUp(lane, $0) }
     return Set(leased.compactMap { group(of: lanes[lane].entries[$0], in: order) })
   }
 
@@ -232,6 +236,7 @@ extension BrokerMachine {
     for consumer in candidates(for: lane)
     where consumerStates[consumer].busy < rows[consumer].capacity && hasToken(for: consumer) {
       if awaitsRoom(at: consumers[consumer], in: lane) { continue }
+      if rows[consumer].reader.onError == .retry, isFullOfRetries(consumer, in: lane) { continue }
       if let idlest, consumerStates[idlest].busy <= consumerStates[consumer].busy { continue }
       idlest = consumer
     }

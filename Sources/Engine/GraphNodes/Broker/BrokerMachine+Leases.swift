@@ -47,7 +47,8 @@ extension BrokerMachine {
       guard fate(of: record, at: consumer) == .block else { return revoke(lane, entry, into: &out) }
       let wait = backoff.wait(afterRetries: record.deliveries - 1)
       // Without a backoff, requeue at once so the record keeps its position, but use a timer after many deliveries.
-      let isAtOnce = wait == .zero && record.deliveries <= Pacing.attemptsBeforePolling
+      let keepsPosition = row(of: consumer).reader.onError != .later
+      let isAtOnce = keepsPosition && wait == .zero && record.deliveries <= Pacing.attemptsBeforePolling
       if isAtOnce && row(of: consumer).isConnected || outlastsHold(wait) {
         revoke(lane, entry, into: &out)
         if wait > .zero, lanes[lane].entries[entry].state == .ready { delay(lane, entry, by: wait, into: &out) }
@@ -56,6 +57,9 @@ extension BrokerMachine {
         out.arm(.lease(lease), after: backoff.jitter.range(around: max(.milliseconds(1), wait)))
       }
     } else if record.lease.end == .untaken, settings.lease > Self.pollInterval {
+      out.arm(.lease(lease), after: .exactly(Self.pollInterval))
+    } else if settings.lease == .forever, row(of: consumer).reader.onError != nil {
+      // The reader's code asks for the record again, although no lease would bring it back.
       out.arm(.lease(lease), after: .exactly(Self.pollInterval))
     } else if isRenewed(by: consumer) {
       armLease(lane, entry, into: &out)
@@ -183,6 +187,7 @@ extension BrokerMachine {
       out.observe(.leaseExpired(trigger(lanes[lane].entries[entry].message, consumer: consumer)))
     }
     lanes[lane].entries[entry].lease.end = end
+    if end == .overdue { expireRestOfPoll(lane, beside: entry, of: consumer, into: &out) }
     let fencesJob =
       isStream(consumer) && deployment.rules > .release5 && fate(of: lanes[lane].entries[entry], at: consumer) == .park
     if isStream(consumer) { endSession(of: consumer, into: &out) }

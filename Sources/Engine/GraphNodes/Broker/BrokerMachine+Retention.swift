@@ -24,7 +24,9 @@ extension BrokerMachine {
     return .rewindableRetention(group: group, message: entry.message.id)
   }
 
+  /// Starts all that goes by the age of a record.
   func keep(_ lane: Int, _ entry: Int, into out: inout LabOutbox) {
+    if deployment.hasRows { reportAppend(lane, entry, into: &out) }
     if let (_, _, kept) = deadLetters(of: lane) {
       // A retention longer than the run's time limit (`horizon`) must not count as pending work and prolong the run.
       let purpose: TimerPurpose = kept <= deployment.graph.horizon ? .work : .expiry

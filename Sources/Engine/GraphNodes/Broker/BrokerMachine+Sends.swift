@@ -59,6 +59,7 @@ extension BrokerMachine {
 
   /// How long the broker deduplicates a send: forever for reliable calls, forwarded records and exactly-once streams.
   private func memory(for message: ChannelMessage) -> SendMemory {
+    if message.isUncommitted { return .session }
     guard let sender = message.effect?.unit.node else { return .forever }
     return isStream(sender) && deployment.graph[sender].guarantee == .exactlyOnce
       ? .forever : deployment[channel].sendMemory

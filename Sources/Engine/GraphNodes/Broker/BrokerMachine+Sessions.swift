@@ -50,6 +50,8 @@ extension BrokerMachine {
         takeBack(lane, entry, from: consumer, into: &out)
       }
     }
+    // All topics must deliver at once, or the job could not catch up in the order of the appends.
+    if deployment[consumer].hasWindows { revokeUntaken(of: consumer, into: &out) }
     serve(into: &out)
   }
 

@@ -61,6 +61,8 @@ public final class BrokerMachine: Cloneable, Equatable, @unchecked Sendable {
   ///
   /// A finished record stays beyond its retention, since real logs delete only whole segments.
   var history: [ChannelMessage] = []
+  /// The partition of each record that was stored before its commit, by its id. Follows from the log.
+  var uncommittedPartitions = RowVersions()
 
   var hold: SimDuration { deployment[channel].hold }
   /// Indexed like `consumers`.
@@ -128,6 +130,7 @@ public final class BrokerMachine: Cloneable, Equatable, @unchecked Sendable {
     deadLetters = other.deadLetters
     redrives = other.redrives
     history = other.history
+    uncommittedPartitions = other.uncommittedPartitions
   }
 
   public static func == (left: BrokerMachine, right: BrokerMachine) -> Bool {
@@ -142,6 +145,7 @@ public final class BrokerMachine: Cloneable, Equatable, @unchecked Sendable {
       && left.recent == right.recent && left.forwarding == right.forwarding
       && left.forwardingRepeats == right.forwardingRepeats && left.absent == right.absent
       && left.deadLetters == right.deadLetters && left.redrives == right.redrives && left.history == right.history
+      && left.uncommittedPartitions == right.uncommittedPartitions
   }
 
   private static func lanes(of channel: ChannelID, in deployment: Deployment) -> [Lane] {
@@ -192,7 +196,7 @@ extension BrokerMachine: Fingerprintable {
     case .recover(.redriveSome(let consumer, let messages, let singly)):
       redrive(to: consumer, only: Set(messages), singly: singly, into: &out)
     case .recover(.resume): resumeInvocations(into: &out)
-    case .tick, .poison, .signal, .change, .owner, .recover, .log:
+    case .tick, .poison, .signal, .change, .shutDown, .owner, .recover, .log:
       preconditionFailure("another machine's operation at a broker")
     }
   }
@@ -230,7 +234,9 @@ extension BrokerMachine: Fingerprintable {
     case .instant(.liveness(let liveness, let lease, let isDue)): take(liveness, of: lease, isDue: isDue, into: &out)
     case .instant(.unreceived(let lease)):
       for (lane, entry) in batch(lease) { lanes[lane].entries[entry].lease.isUnreceived = true }
-    case .instant(.closed(let working, let waiting)):
+    case .instant(.closed(let working, let waiting, isOrderly: true)):
+      consumerShutDown(node(at: sender), returning: working + waiting, into: &out)
+    case .instant(.closed(let working, let waiting, isOrderly: false)):
       connectionClosed(of: node(at: sender), working: working, waiting: waiting, into: &out)
     case .instant(.full(let lease)): release(lease, by: node(at: sender), wasRefused: true, into: &out)
     case .instant(.available):
@@ -301,13 +307,14 @@ extension BrokerMachine {
 
   private func appended(_ record: Record, into out: inout LabOutbox) {
     switch record {
+    case .message(let message) where message.isUncommitted:
+      confirm(message, into: &out)
+      if let record = register(uncommitted: message, into: &out) { enqueue(record, into: &out) }
     case .message(let message):
       if message.id != message.sentID { out.disarm(.dedup(message.sentID)) }
       announce(message, into: &out)
       if message.id != message.sentID { out.observe(.storedAgain(trigger(message, consumer: nil))) }
-      if let position = storing.firstIndex(where: { $0.message.id == message.id }) {
-        for sender in storing.remove(at: position).senders { out.send(.stored(message: message.sentID), to: sender) }
-      }
+      confirm(message, into: &out)
       enqueue(message, into: &out)
       if untilRepeat > 0 {
         untilRepeat -= 1
@@ -327,9 +334,16 @@ extension BrokerMachine {
     serve(into: &out)
   }
 
+  private func confirm(_ message: ChannelMessage, into out: inout LabOutbox) {
+    guard let position = storing.firstIndex(where: { $0.message.id == message.id }) else { return }
+    for sender in storing.remove(at: position).senders { out.send(.stored(message: message.sentID), to: sender) }
+  }
+
   /// Reads one record of the log again. What is announced twice is counted once by its id.
   private func replay(_ record: Record, into out: inout LabOutbox) {
     switch record {
+    case .message(let message) where message.isUncommitted:
+      if let record = register(uncommitted: message, into: &out) { enqueue(record) }
     case .message(let message):
       // A repeated append left a second copy.
       guard !known.contains(message.id) else { return }
@@ -386,8 +400,11 @@ extension BrokerMachine {
   @discardableResult
   func enqueue(_ message: ChannelMessage, for consumer: NodeID? = nil) -> SmallList<Int> {
     let partition = partition(of: message)
+    if message.isUncommitted { uncommittedPartitions.set(RowVersion(row: message.id, version: UInt64(partition))) }
+    let audience = audience(of: message)
     var receiving = SmallList<Int>()
     for lane in lanes(of: consumer) where lanes[lane].partition == (order(of: lane) == .partition ? partition : 0) {
+      if let audience, let group = lanes[lane].group, row(of: group).reader.isolation != audience { continue }
       lanes[lane].append(message, number: storedCount)
       receiving.append(lane)
     }
@@ -399,6 +416,7 @@ extension BrokerMachine {
   private func partition(of message: ChannelMessage) -> Int {
     let count = settings.partitions
     guard let key = message.key else {
+      if !uncommittedPartitions.isEmpty, let first = uncommittedPartitions[message.id] { return Int(first) }
       defer { nextPartition = (nextPartition + 1) % count }
       return nextPartition
     }
@@ -468,7 +486,7 @@ extension BrokerMachine {
     }
     guard
       settings.counts != .all || settings.onCrash != .lease || settings.acceptsLateAcks
-        || rows.contains(where: { $0.hasBackoff || $0.isConnected })
+        || rows.contains(where: { $0.hasBackoff || $0.isConnected || $0.reader.onError != nil })
         || consumers.contains(where: {
           deployment.graph[$0].instances > 1 || deployment[$0].acknowledgement == .fetch
         })

@@ -62,6 +62,7 @@ struct StreamJob: Equatable, Sendable {
   /// The snapshot on its way into a table's log.
   var committing: Epoch?
   var session = JobSession()
+  var clock = JobClock()
   /// Failures since its last checkpoint.
   var restarts = 0
 }
@@ -78,6 +79,9 @@ struct Epoch: Equatable, Sendable {
   var records: [Processed] = []
   /// Writes of keyed state.
   var effects: [AppliedEffect] = []
+  /// Writes of its rows, and the latest version of each of those.
+  private(set) var writes: [StagedWrite] = []
+  @Boxed(sharing: RowTable.empty) private(set) var state: RowTable
   /// Ids that the state remembers.
   var keys: [UInt64] = []
   var rows: [RowVersion] = []
@@ -99,6 +103,8 @@ struct Epoch: Equatable, Sendable {
 
   mutating func take(_ buffer: Unit.Buffer) {
     effects += buffer.effects
+    writes += buffer.writes
+    for write in buffer.writes { state.set(write.row) }
     keys += buffer.keys
     rows += buffer.rows
     messages += buffer.messages
@@ -142,5 +148,6 @@ extension Epoch: Fingerprintable {
     fingerprinter.feed(keys)
     fingerprinter.feed(rows)
     fingerprinter.feed(messages)
+    if !writes.isEmpty { fingerprinter.feed(writes) }
   }
 }

@@ -117,8 +117,11 @@ extension NodeMachine {
     answer(callersOf: arrival, .busy, into: &out)
     putOffTick(root: arrival.work.trigger, into: &out)
     guard let lease = arrival.lease else { return }
+    let reader = deployment.reader(arrival.work.handler, of: lease.channel)
+    if reader.skipsFailures { out.observe(.client(.skipped(StoredTrigger(of: arrival.work, in: lease.channel)))) }
     // Such a consumer has let go of the record before it looks for an open run.
-    if node.acknowledgement == .before || node.acknowledgement == .poll {
+    let hasLetGo = node.acknowledgement == .before || node.acknowledgement == .poll && reader.onError == nil
+    if hasLetGo || reader.skipsFailures {
       acknowledge(lease, for: arrival.work.handler, into: &out)
     } else {
       giveUp(lease, into: &out)

@@ -172,17 +172,23 @@ extension NodeMachine {
     if units[unit].attempts.awaited == 0 { units.setAwaited(derivedID(step, unit), at: unit) }
     let message = message(on: channel, step, unit)
     if let transaction = transaction(of: unit), !isStream || node.guarantee == .exactlyOnce {
-      if let limit = node.openTransactionLimit, !hasOpenTransaction {
-        out.arm(.transactionTimeout, after: .exactly(limit))
-      }
-      units[transaction].buffer?.messages.append(message)
-      units.setAwaited(0, at: unit)
-      return completeStep(unit, into: &out)
+      if isStream, isReadUncommitted(channel) { return sendUncommitted(message, unit, into: &out) }
+      return add(message, of: unit, to: transaction, into: &out)
     }
     send(message, into: &out)
     if isStream && node.guarantee == .none || deployment[step].isUnconfirmed { return completeStep(unit, into: &out) }
     units[unit].phase = .storing
     repeatLater(unit, into: &out)
+  }
+
+  /// Ends a step whose message leaves with the commit of a transaction.
+  func add(_ message: ChannelMessage, of unit: UnitHandle, to transaction: UnitHandle, into out: inout LabOutbox) {
+    if let limit = node.openTransactionLimit, !hasOpenTransaction {
+      out.arm(.transactionTimeout, after: .exactly(limit))
+    }
+    units[transaction].buffer?.messages.append(message)
+    units.setAwaited(0, at: unit)
+    completeStep(unit, into: &out)
   }
 
   /// What a `send` or a `publish` puts on its channel.
@@ -243,6 +249,7 @@ extension NodeMachine {
   func takeConfirmation(of message: UInt64, into out: inout LabOutbox) {
     let storing = serials(awaiting: message) { $0 == .storing || $0 == .replying }
     if storing.isEmpty { relayed(message, into: &out) }
+    if storing.isEmpty, isStream { takeConfirmation(ofUncommitted: message, into: &out) }
     for storing in storing {
       if let unit = units.handle(of: storing) { takeConfirmation(for: unit, into: &out) }
     }

@@ -25,7 +25,9 @@ extension NodeMachine {
   }
 
   public func claim(on message: NodeMessage?) -> Claim {
-    let load = Claim.load(units.slotCount + inbox.count, capacity: capacity)
+    // Where it matters which instance gets the work, the least loaded one does, even if the first has room.
+    let spreads = deployment.hasRows && graph.rows.contains { $0.owner == id && $0.isInMemory }
+    let load = Claim.load(units.slotCount + inbox.count, capacity: spreads ? 0 : capacity)
     switch message {
     case .deliver(let delivery) where closedChannels.contains(delivery.message.channel): return Self.lastResort
     case .instant(.disconnect(let channel, let lease)):
@@ -104,7 +106,8 @@ extension NodeMachine {
       return wait.limitIsTimeout && waiting.flatMap(timelyAnswer(to:)) == nil ? .deadline : .delay
     case .deadline: return owner(of: timer).map { units[$0].phase } == .backingOff ? .delay : .deadline
     case .attempt, .reviewLocks: return .delay
-    case .timeout, .resend, .runtime, .memory, .relay, .transactionTimeout, .maxWait, .lockLease, .rowAge, .within:
+    case .timeout, .resend, .runtime, .memory, .relay, .transactionTimeout, .maxWait, .lockLease, .rowAge, .within,
+      .recordAge, .idleInput:
       return .deadline
     case .tick, .checkpoint, .restartJob, .subscription, .commit, .commitOutput, .outputCommitted, .catchUp, .refill,
       .breaker, .log:

@@ -133,8 +133,9 @@ extension NodeMachine {
     }
     beginBoot()
     if !database.changedSteps.isEmpty { commit(.changedSteps([]), into: &out) }
+    if node.onRestart == .abandon { abandonRuns(readFrom: records, into: &out) }
     for serial in units.all.map(\.serial) {
-      guard let unit = units.handle(of: serial) else { continue }
+      guard let unit = units.handle(of: serial), units[unit].phase != .lost else { continue }
       if isOwnerAway { units[unit].phase = .unclaimed } else { resume(unit, into: &out) }
     }
     runBootHandler(into: &out)

@@ -34,11 +34,11 @@ struct Batch: Equatable, Sendable, Fingerprintable {
 extension NodeMachine {
   func take(_ delivery: Delivery, into out: inout LabOutbox) {
     let channel = delivery.message.channel
-    guard let handler = deployment.consumer(id, of: channel).handler
-    else { preconditionFailure("\(node.name) does not consume this channel") }
+    let consumer = deployment.consumer(id, of: channel)
+    guard let handler = consumer.handler else { preconditionFailure("\(node.name) does not consume this channel") }
     if isStream, recognises(delivery.position, delivery, into: &out) { return }
     let needsSlot = node.busy == .wait || !isSecondStart(arrival(of: delivery, at: handler))
-    if needsSlot, !hasRoom, deployment.reportsRoom(id, to: channel) {
+    if needsSlot, !hasRoom, deployment.reportsRoom(id, to: channel) || isBusyWithPoll(of: consumer.reader) {
       return out.send(.instant(.full(lease: delivery.lease)), to: deployment.broker(of: channel))
     }
     if closedChannels.contains(channel) || needsSlot && isFull(for: delivery, at: handler) {
@@ -48,8 +48,7 @@ extension NodeMachine {
     var first = arrival(of: delivery, at: handler)
     guard !delivery.others.isEmpty else { return admit(first, into: &out) }
     let others = delivery.others.map { arrival(of: $0, at: handler) }
-    // A durable node acknowledges each record once its workflow's start is journaled, so it splits the batch up.
-    guard node.work != .durable || node.acknowledgement == .end else {
+    guard !node.splitsBatches else {
       for arrival in [first] + others { admit(arrival, into: &out) }
       return
     }
@@ -68,7 +67,7 @@ extension NodeMachine {
       delivery.follows == nil
     else { return false }
     let reader = deployment.reader(handler, of: channel)
-    return (machineCount > 1 || reader.pulls) && inbox.count >= reader.prefetch
+    return (machineCount > 1 || reader.pulls) && (reader.polls || inbox.count >= reader.prefetch)
   }
 
   private func arrival(of delivery: Delivery, at handler: HandlerID) -> Arrival {
@@ -113,6 +112,13 @@ extension NodeMachine {
   /// - Returns: the next record of the batch.
   func report(_ unit: UnitHandle, hasFailed: Bool, isKilled: Bool, into out: inout LabOutbox) -> Arrival? {
     let (lease, handler) = (units[unit].trigger.lease, units[unit].work.handler)
+    if let channel = lease?.channel ?? units[unit].trigger.batch?.channel,
+      deployment.consumer(id, of: channel).reader.onError != nil
+    {
+      let poll = units[unit].trigger.batch.take() ?? Batch(channel: channel, rest: [])
+      let reader = deployment.consumer(id, of: channel).reader
+      return report(unit, in: poll, of: reader, hasFailed: hasFailed, isKilled: isKilled, into: &out)
+    }
     // Under `ack: poll` the record's offset is already committed, so a failure is not reported to the broker.
     let hasFailed = hasFailed && node.acknowledgement != .poll
     guard units[unit].trigger.isInBatch, var batch = units[unit].trigger.batch.take() else {
@@ -162,7 +168,7 @@ extension NodeMachine {
   func acknowledge(_ lease: Unit.Lease, for handler: HandlerID, into out: inout LabOutbox) {
     let broker = deployment.broker(of: lease.channel)
     let reader = deployment.reader(handler, of: lease.channel)
-    if reader.prefetch > 0, deployment[lease.channel].isOrdered {
+    if reader.prefetch > 0, !reader.polls, deployment[lease.channel].isOrdered {
       out.send(.instant(.done(lease: lease.number)), to: broker)
     }
     guard case .every(let interval) = reader.commit else {
@@ -232,14 +238,23 @@ extension NodeMachine {
     } + noticesForLocks
   }
 
+  /// Puts unfinished records back into the channels with `on_shutdown: requeue`.
+  func shutDown(into out: inout LabOutbox) {
+    for channel in deployment.channelsRequeued(by: id) {
+      if let notice = closingNotice(for: channel, isOrderly: true) {
+        out.send(notice, to: deployment.broker(of: channel))
+      }
+    }
+  }
+
   /// The message that hands this instance's unfinished deliveries back to the channel's broker; nil if it has none.
-  private func closingNotice(for channel: ChannelID) -> NodeMessage? {
+  private func closingNotice(for channel: ChannelID, isOrderly: Bool = false) -> NodeMessage? {
     let working = units.all.flatMap(\.trigger.leases).filter { $0.channel == channel }
     let waiting = (uncommitted + inbox.arrivals.flatMap(\.leases)).filter {
       $0.channel == channel && !working.contains($0)
     }
     if working.isEmpty, waiting.isEmpty { return nil }
-    return .instant(.closed(working: working.map(\.number), waiting: waiting.map(\.number)))
+    return .instant(.closed(working: working.map(\.number), waiting: waiting.map(\.number), isOrderly: isOrderly))
   }
 
   /// Stops consuming a channel. Work in progress continues, but all deliveries return to the broker.
@@ -250,6 +265,14 @@ extension NodeMachine {
     for position in inbox.arrivals.indices.reversed() where inbox.arrivals[position].lease?.channel == channel {
       _ = inbox.remove(at: position, into: &out)
     }
+  }
+}
+
+extension Deployment {
+  /// The channels into which a node puts unfinished records back at a deploy. A stream job goes by its checkpoint.
+  package func channelsRequeued(by node: NodeID) -> [ChannelID] {
+    guard self[node].kind != .stream else { return [] }
+    return graph.channelIDs.filter { graph[$0].onShutdown == .requeue && consumers[$0.index].contains(node) }
   }
 }
 

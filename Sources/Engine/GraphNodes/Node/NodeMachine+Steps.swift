@@ -212,6 +212,7 @@ extension NodeMachine {
     _ effect: NameID, key: NameID?, _ step: StepID, _ unit: UnitHandle, outside: Bool, into out: inout LabOutbox
   ) {
     if isCancelled(step, for: units[unit].work.lineage) { return failStep(step, unit, .cancelled, into: &out) }
+    if storage(at: step) == .journal { return writeJournalRow(effect, key: key, step, unit, into: &out) }
     if deployment.hasRows, !passesGuards(of: step, unit, into: &out) { return }
     apply(effect, key: key, step, unit, outside: outside, into: &out)
     completeStep(unit, into: &out)
@@ -227,8 +228,10 @@ extension NodeMachine {
     let row = row(of: step, for: units[unit].work.lineage)
     let seen = row == nil ? dedupKey(of: effect, key: key, step, unit) : nil
     let dedupKey = seen.map { DedupKey($0, isOutside: outside) }
-    if !outside, isStream {
-      applyToState(applied, row, unit, into: &out)
+    if storage(at: step) == .memory {
+      writeMemoryRow(applied, key: dedupKey, unit, into: &out)
+    } else if !outside, isStream {
+      applyToState(applied, row, writeKey: storage(at: step) == .job ? seen : nil, unit, into: &out)
     } else if !outside, let transaction = transaction(of: unit) {
       units[transaction].buffer?.effects.append(applied)
       if let dedupKey { units[transaction].buffer?.keys.append(dedupKey.value) }
@@ -244,12 +247,16 @@ extension NodeMachine {
 
   /// A write to a stream job's keyed state. Its key names the row and recognises nothing: only `work: idempotent` makes
   /// the state remember which records it has taken in.
+  ///
+  /// - Parameter writeKey: what recognises a repeated write of a declared row, which its `by` names already.
   private func applyToState(
-    _ effect: AppliedEffect, _ row: RowVersion?, _ unit: UnitHandle, into out: inout LabOutbox
+    _ effect: AppliedEffect, _ row: RowVersion?, writeKey: UInt64?, _ unit: UnitHandle, into out: inout LabOutbox
   ) {
-    let key = isIdempotent ? execution(of: effect.step, unit) : nil
+    let key = writeKey ?? (isIdempotent ? execution(of: effect.step, unit) : nil)
     let precedence: Precedence = row.map { self.precedence(of: $0) } ?? .newer
-    if let key, remembers(key) { return out.observe(.deduplicated(effect.unit, effect.step)) }
+    if let key, remembers(key) || writeKey != nil && isSkipped(effect.step, unit) {
+      return out.observe(.deduplicated(effect.unit, effect.step))
+    }
     switch precedence {
     case .same: return out.observe(.deduplicated(effect.unit, effect.step))
     case .older: return out.observe(.outdated(effect.unit, effect.step))
@@ -259,12 +266,17 @@ extension NodeMachine {
     effect.isForgotten = key.map { database.hasForgotten(DedupKey($0)) } ?? false
     if journal != nil { effect.record = rowOfTable(effect.step, unit) }
     var change = Unit.Buffer(step: nil)
-    change.effects = [effect]
+    change.effects = graph[effect.step].isTransition ? [] : [effect]
+    change.writes = graph[effect.step].row.map { [stagedWrite($0, at: effect.step, unit)] } ?? []
     change.keys = key.map { [$0] } ?? []
     change.rows = row.map { [$0] } ?? []
     if node.state == .kept, node.work != .transactional, !graph.isInTransaction(effect.step) {
-      keep(change, into: &out)
-    } else if let transaction = transaction(of: unit) {
+      // What the record has read lasts with the write that rests on it.
+      if !change.writes.isEmpty { keepState(of: unit, into: &out) }
+      return keep(change, into: &out)
+    }
+    for write in change.writes { observe(.staged, write.row.state, effect.step, unit, into: &out) }
+    if let transaction = transaction(of: unit) {
       units[transaction].buffer?.take(change)
     } else {
       // A strand that outlived its record.

@@ -71,6 +71,7 @@ extension NodeMachine {
   /// Makes writes take effect now, without the offsets that would stop a restart from repeating them.
   func keep(_ change: Unit.Buffer, into out: inout LabOutbox) {
     commit(.transaction(keys: change.keys, rows: change.rows, messages: []), into: &out)
+    persist(change.writes, into: &out)
     for effect in change.effects { out.observe(.effect(effect)) }
   }
 
@@ -107,6 +108,8 @@ extension NodeMachine {
     }
     commit(
       .checkpoint(keys: done.keys, rows: done.rows, messages: done.messages, offsets: done.offsets), into: &out)
+    persist(done.writes, into: &out)
+    if hasWindows { checkpointClock(after: done, into: &out) }
     tell(done, into: &out)
   }
 
@@ -162,6 +165,11 @@ extension NodeMachine {
     units = UnitTable()
     while !inbox.isEmpty { _ = inbox.remove(at: 0, into: &out) }
     job.epoch = Epoch()
+    if !memory.isEmpty { memory = RowTable() }
+    if hasWindows {
+      job.clock = checkpointedClock
+      out.disarm(.idleInput)
+    }
     out.disarm(.checkpoint)
     if node.openTransactionLimit != nil { out.disarm(.transactionTimeout) }
     out.observe(.rewound(id))

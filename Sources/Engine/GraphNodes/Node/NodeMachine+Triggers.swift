@@ -99,7 +99,9 @@ extension NodeMachine {
     if node.work == .durable, joinsRun(&arrival, into: &out) { return }
     if isBlocked(arrival) {
       if hasServer, arrival.isRequest, node.admission.maxWait == nil { promise(&arrival, into: &out) }
-      return joinLine(consume arrival, into: &out)
+      joinLine(consume arrival, into: &out)
+      if hasWindows { limitWaitForOlderRecord(into: &out) }
+      return
     }
     let serial = takeSerial()
     start(units.insert(Unit(serial: serial, trigger: consume arrival)), into: &out)
@@ -108,6 +110,7 @@ extension NodeMachine {
   @inline(__always)
   func start(_ unit: UnitHandle, into out: inout LabOutbox) {
     if storesLock { lock(unit, into: &out) }
+    if isStream, hasWindows { advanceClock(to: unit, into: &out) }
     if node.acknowledgement == .poll { storePositions(of: units[unit].trigger, into: &out) }
     if node.acknowledgement == .before, let lease = units[unit].trigger.lease {
       units[unit].phase = .acknowledging
@@ -132,6 +135,7 @@ extension NodeMachine {
   @inline(__always)
   func isBlocked(_ arrival: Arrival, besides ending: UInt32? = nil) -> Bool {
     if ending == nil, isPrefetched(arrival) { return true }
+    if isStream, deployment[id].isJobWithRows, awaitsOtherRecord(arrival) { return true }
     return if let field = node.serial { isInHand(field, of: arrival, besides: ending) } else { false }
   }
 
@@ -284,12 +288,14 @@ extension NodeMachine {
         position += 1
       } else {
         admit(inbox.remove(at: position, into: &out), into: &out)
+        if hasWindows { position = 0 }
       }
     }
+    if hasWindows { limitWaitForOlderRecord(into: &out) }
   }
 
   private var isOneAtATime: Bool {
-    guard let field = node.serial, node.work != .durable else { return false }
+    guard let field = node.serial, node.work != .durable, !hasWindows else { return false }
     return deployment.isShared[field.index] && node.handlers.allSatisfy(takesLock)
   }
 

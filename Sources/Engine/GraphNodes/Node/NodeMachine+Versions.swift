@@ -24,9 +24,14 @@ extension NodeMachine {
   }
 
   func precedence(of row: RowVersion) -> Precedence {
-    let pending = job.epoch.rows.last { $0.row == row.row } ?? job.committing?.rows.last { $0.row == row.row }
-    guard let stored = pending?.version ?? database.versions[row.row] else { return .newer }
+    guard let stored = latestVersion(of: row.row) else { return .newer }
     return stored < row.version ? .newer : stored == row.version ? .same : .older
+  }
+
+  /// Includes what a stream job has not checkpointed yet.
+  func latestVersion(of row: UInt64) -> UInt64? {
+    let pending = job.epoch.rows.last { $0.row == row } ?? job.committing?.rows.last { $0.row == row }
+    return pending?.version ?? database.versions[row]
   }
 
   /// A versioned write outside a transaction.

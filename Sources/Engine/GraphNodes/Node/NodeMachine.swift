@@ -34,6 +34,8 @@ public final class NodeMachine: Cloneable, Equatable, @unchecked Sendable {
   let capacity: Int
   /// The machine's copy of its durable store, changed together with it.
   @Boxed var database: NodeStore
+  /// The rows with `memory`.
+  @Boxed(sharing: RowTable.empty) var memory: RowTable
   var incarnation: UInt32 = 0
   var units = UnitTable()
   var inbox: Inbox
@@ -104,6 +106,7 @@ public final class NodeMachine: Cloneable, Equatable, @unchecked Sendable {
     guards = other.guards
     stragglers = other.stragglers
     _server = other._server
+    _memory = other._memory
   }
 
   public static func == (left: NodeMachine, right: NodeMachine) -> Bool {
@@ -116,7 +119,7 @@ public final class NodeMachine: Cloneable, Equatable, @unchecked Sendable {
       && left._signals == right._signals && left.uncommitted == right.uncommitted
       && left.closedChannels == right.closedChannels && left.bucket == right.bucket && left.guards == right.guards
       && left.peersWithLine == right.peersWithLine && left.stragglers == right.stragglers
-      && left._server == right._server
+      && left._server == right._server && left._memory == right._memory
   }
 
   // Lent, not copied: a graph is large.
@@ -182,7 +185,7 @@ extension NodeMachine: Fingerprintable {
       MissedOperation(write: .node(.tickDue(firing)), observation: .due(firing))
     case .tick(let firing): MissedOperation(write: nil, observation: .missed(firing))
     case .recover(.begin): MissedOperation(write: nil, observation: .recovery(.began))
-    case .trigger, .poison, .storeTwice, .startLate, .signal, .owner, .change, .recover, .log: nil
+    case .trigger, .poison, .storeTwice, .startLate, .signal, .owner, .change, .shutDown, .recover, .log: nil
     }
   }
 
@@ -213,6 +216,8 @@ extension NodeMachine: Fingerprintable {
     if isOwnerAway { fingerprinter.feed(isOwnerAway) }
     if !stragglers.isEmpty { fingerprinter.feed(stragglers) }
     if _server != EngineServer.empty { fingerprinter.feed(server) }
+    if _memory != RowTable.empty { fingerprinter.feed(memory) }
+    if job.clock != JobClock() { fingerprinter.feed(job.clock) }
   }
 }
 
@@ -229,6 +234,7 @@ extension NodeMachine {
       }
     }
     guard incarnation > 0 else { return }
+    if hasWindows { job.clock = checkpointedClock }
     emptyCaches(into: &out)
     if phase == .serving { beginBoot() }
     if hasSharedLocks { tellDatabase(.disconnected, into: &out) }
@@ -320,7 +326,9 @@ extension NodeMachine {
     case .transactionTimeout: endTransaction(isCommitted: false, into: &out)
     case .lockLease(let holder): expireLock(of: holder, into: &out)
     case .reviewLocks: reviewLocks(into: &out)
-    case .rowAge: misrouted()
+    case .rowAge(let key): expireMemoryRow(key, into: &out)
+    case .idleInput: stopWaitingForOlderRecord(into: &out)
+    case .recordAge: misrouted()
     case .catchUp(let afterCrash):
       if afterCrash { relayOutbox(into: &out) } else { announceAvailability(into: &out) }
       refireTicks(into: &out)
@@ -349,6 +357,7 @@ extension NodeMachine {
     case .signal(let signal): accept(signal, from: .outside, into: &out)
     case .change(let step): commit(.changedSteps(database.changedSteps + [step]), into: &out)
     case .owner(let isAway): noteOwner(isAway: isAway, into: &out)
+    case .shutDown: shutDown(into: &out)
     case .recover(let operation): perform(operation, into: &out)
     }
   }

@@ -50,8 +50,12 @@ public enum NodeTimer: Hashable, Sendable {
   case lockLease(holder: UInt64)
   /// Fires after a pause, so that the instance notices database locks that were taken or released meanwhile.
   case reviewLocks
-  /// The database's own: fires when a declared row reaches the next age that the design tests.
+  /// Fires when a declared row expires, or reaches the next age that the design tests.
   case rowAge(key: UInt64)
+  /// The database's own: fires when a stream job's record is as old as the `expires` of this row.
+  case recordAge(number: UInt64, row: Int)
+  /// Fires when a stream job with windows has waited long enough for an older record.
+  case idleInput
   case log
 }
 
@@ -83,6 +87,8 @@ extension NodeTimer: Fingerprintable {
     case .lockLease(let holder): fingerprinter.feed(42 << 32 ^ holder)
     case .reviewLocks: fingerprinter.feed(43 << 32 as UInt64)
     case .rowAge(let key): fingerprinter.feed(44 << 32 ^ key)
+    case .recordAge(let number, let row): fingerprinter.feed(numbers: 46, then: number << 8 | UInt64(row))
+    case .idleInput: fingerprinter.feed(47 << 32 as UInt64)
     case .relay: fingerprinter.feed(5 << 32 as UInt64)
     case .log: fingerprinter.feed(6 << 32 as UInt64)
     case .checkpoint: fingerprinter.feed(7 << 32 as UInt64)

@@ -23,6 +23,8 @@ enum StoredFact: UInt64 {
   case replaced
   /// An attempt has done all its steps.
   case finished
+  /// The two parts of a stream job's `JobClock`.
+  case latestRecord, firstRecordOnTime
 
   fileprivate func row(of subject: UInt64) -> UInt64 { (subject &+ rawValue.fingerprint).fingerprint }
 }

@@ -162,6 +162,7 @@ struct Unit: Equatable, Sendable {
     var keys: [UInt64] = []
     /// Only of a stream job; elsewhere a commit finds out by itself.
     var rows: [RowVersion] = []
+    var writes: [StagedWrite] = []
     var messages: [ChannelMessage] = []
     var answersAtCommit = false
     var answer: NameID?
@@ -176,6 +177,7 @@ struct Unit: Equatable, Sendable {
       effects += other.effects
       keys += other.keys
       rows += other.rows
+      writes += other.writes
       messages += other.messages
     }
   }
@@ -377,6 +379,7 @@ extension Unit: Fingerprintable {
     fingerprinter.feed(buffer.messages)
     fingerprinter.feed(buffer.answersAtCommit)
     if let answer = buffer.answer { fingerprinter.feed(answer) }
+    if !buffer.writes.isEmpty { fingerprinter.feed(buffer.writes) }
     if buffer.isStopped { fingerprinter.feed(true) }
     guard !buffer.snapshot.isEmpty else { return }
     fingerprinter.feed(buffer.snapshot)

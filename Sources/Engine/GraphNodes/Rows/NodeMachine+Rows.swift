@@ -2,7 +2,7 @@ import MachineContract
 import Primitives
 import ProgressGraph
 
-/// Reads and writes of database rows. A row's version is its count of writes; each attempt keeps the versions it saw.
+/// Reads and writes of rows. A row's version is its count of writes; each attempt keeps the versions it saw.
 extension NodeMachine {
   /// What the guards of a write decide.
   enum Condition: Equatable {
@@ -10,6 +10,10 @@ extension NodeMachine {
     /// It depends on the outcome of the transaction that holds this lock.
     case undecided(holder: UInt64)
   }
+
+  /// Nil for a step that uses no row.
+  @inline(__always)
+  func storage(at step: StepID) -> RowStorage? { deployment.hasRows ? deployment[step].row?.storage : nil }
 
   // MARK: Reading
 
@@ -20,33 +24,50 @@ extension NodeMachine {
       return completeStep(unit, into: &out)
     }
     if access.visit != nil { return scan(step, unit, into: &out) }
-    takeSnapshot(at: step, unit)
-    let row = visibleRow(at: step, unit)
-    if isMySQL {
-      guard lockForReadInMySQL(row, at: step, unit, into: &out) else { return }
-    } else if access.locks, row.state != .missing {
-      // In PostgreSQL, `FOR UPDATE` finds nothing to lock in a row that is missing.
-      guard acquire(row, at: step, unit, into: &out) else { return }
+    let state: RowState
+    if storage(at: step) == .job {
+      state = readJobRow(at: step, unit, into: &out)
+    } else {
+      guard let row = rowToRead(at: step, unit, into: &out) else { return }
+      note(RowVersion(row: row.key, version: row.writes), unit)
+      state = row.state
     }
-    noteRead(of: row, unit)
-    note(RowVersion(row: row.key, version: row.writes), unit)
-    observe(row.state == .missing ? .missing : .found, row.state, step, unit, into: &out)
-    if let target = self[programOf: unit].target(ofBranch: access.branch(for: row.state), of: step) {
+    observe(state == .missing ? .missing : .found, state, step, unit, into: &out)
+    if let target = self[programOf: unit].target(ofBranch: access.branch(for: state), of: step) {
       units[unit].next = target
     }
     completeStep(unit, into: &out)
   }
 
+  /// Nil if the read waits for a lock, or has failed.
+  private func rowToRead(at step: StepID, _ unit: UnitHandle, into out: inout LabOutbox) -> StoredRow? {
+    guard storage(at: step) == .database else { return visibleRow(at: step, unit) }
+    takeSnapshot(at: step, unit)
+    let row = visibleRow(at: step, unit)
+    if isMySQL {
+      guard lockForReadInMySQL(row, at: step, unit, into: &out) else { return nil }
+    } else if graph[step].row?.locks == true, row.state != .missing {
+      // In PostgreSQL, `FOR UPDATE` finds nothing to lock in a row that is missing.
+      guard acquire(row, at: step, unit, into: &out) else { return nil }
+    }
+    noteRead(of: row, unit)
+    return row
+  }
+
+  private func storedRow(_ key: UInt64) -> StoredRow? { database.rows[key] ?? memory[key] }
+
   func committedRow(at step: StepID, for lineage: Lineage) -> StoredRow {
     guard let row = deployment[step].row else { preconditionFailure("\(graph[step].label) has no row") }
     let key = deployment.rowKey(row.name, by: row.field, for: lineage)
-    return database.rows[key] ?? StoredRow(key: key, declared: row.declared, state: row.initial)
+    return storedRow(key) ?? StoredRow(key: key, declared: row.declared, state: row.initial)
   }
 
   /// The row as this statement sees it: in the transaction's snapshot if it has one, and with its own writes.
   private func visibleRow(at step: StepID, _ unit: UnitHandle) -> StoredRow {
     var row = committedRow(at: step, for: units[unit].work.lineage)
-    guard let buffer = transaction(of: unit).flatMap({ units[$0].buffer }) else { return row }
+    guard storage(at: step) == .database, let buffer = transaction(of: unit).flatMap({ units[$0].buffer }) else {
+      return row
+    }
     let ownWrites = buffer.effects.filter { write in
       graph[write.step].rowName == graph[step].rowName
         && committedRow(at: write.step, for: write.unit.lineage).key == row.key
@@ -82,13 +103,15 @@ extension NodeMachine {
     }
   }
 
-  private func isOutdated(_ seen: RowVersion) -> Bool { database.rows[seen.row]?.writes ?? 0 != seen.writes }
+  private func isOutdated(_ seen: RowVersion) -> Bool { storedRow(seen.row)?.writes ?? 0 != seen.writes }
 
   // MARK: Writing
 
   /// Tests the guards of a write, and takes its lock. Returns false if the work does not go on to write.
   func passesGuards(of step: StepID, _ unit: UnitHandle, into out: inout LabOutbox) -> Bool {
-    guard let row = deployment[step].row, row.isConditional || row.isLockedByWrites else { return true }
+    guard let row = deployment[step].row else { return true }
+    guard row.storage == .database else { return passesGuardsWithoutLock(of: step, unit, into: &out) }
+    guard row.isConditional || row.isLockedByWrites else { return true }
     takeSnapshot(at: step, unit)
     let visible = visibleRow(at: step, unit)
     switch test(step, unit) {
@@ -108,6 +131,17 @@ extension NodeMachine {
     return false
   }
 
+  private func passesGuardsWithoutLock(of step: StepID, _ unit: UnitHandle, into out: inout LabOutbox) -> Bool {
+    if storage(at: step) == .job {
+      guard let state = stateRefusingWrite(at: step, unit, into: &out) else { return true }
+      refuse(step, state, unit, into: &out)
+    } else {
+      guard test(step, unit) == .refused else { return true }
+      refuse(step, visibleRow(at: step, unit).state, unit, into: &out)
+    }
+    return false
+  }
+
   /// Evaluates `from`, `older` and `if`. A write that is dropped as a duplicate or as outdated always passes.
   func test(_ step: StepID, _ unit: UnitHandle) -> Condition {
     guard let access = graph[step].row, !isSkipped(step, unit) else { return .passed }
@@ -123,6 +157,7 @@ extension NodeMachine {
     }
     guard access.isConditional else { return holder.map { .undecided(holder: $0) } ?? .passed }
     if units[unit].reads.contains(where: { $0.row == row.key && $0.writes != row.writes }) { return .refused }
+    guard storage(at: step) == .database else { return .passed }
     // A database tests only the row that it writes.
     let others = graph.isolation(around: step) == nil ? units[unit].reads.filter { !$0.isToken } : []
     if others.contains(where: isOutdated) { return .refused }
@@ -131,10 +166,12 @@ extension NodeMachine {
   }
 
   /// True for a write that its `key` or `version` drops.
-  private func isSkipped(_ step: StepID, _ unit: UnitHandle) -> Bool {
+  func isSkipped(_ step: StepID, _ unit: UnitHandle) -> Bool {
     if let version = row(of: step, for: units[unit].work.lineage) { return precedence(of: version) != .newer }
     guard let name = graph[step].rowName, graph[step].verb.key.map(isFresh) != true else { return false }
-    return dedupKey(of: name, key: graph[step].verb.key, step, unit).map { database.remembers(DedupKey($0)) } ?? false
+    guard let key = dedupKey(of: name, key: graph[step].verb.key, step, unit) else { return false }
+    guard isStream else { return database.remembers(DedupKey(key)) }
+    return remembers(key) || transaction(of: unit).flatMap { units[$0].buffer?.keys.contains(key) } == true
   }
 
   private func refuse(_ step: StepID, _ state: RowState, _ unit: UnitHandle, into out: inout LabOutbox) {
@@ -166,16 +203,19 @@ extension NodeMachine {
     var row = committedRow(at: step, for: lineage)
     // An atomic write is never stale: its guard was tested, and its row lock holds back later writes.
     let isStale = !access.isAtomic && units[unit].reads.contains { $0.row == row.key && !$0.isToken && isOutdated($0) }
-    (row.state, row.writes, row.age) = (access.state(after: row.state), row.writes + 1, .zero)
-    if row.root == 0 { (row.root, row.items) = (lineage.root, graph.items(lineage.items, deciding: access.field)) }
-    commit(.rows(deployment.sharedRows.write(row)), into: &out)
-    if let declared = row.declared, deployment.sharedRows.isAgeTested(declared) {
-      tellDatabase(.written(key: row.key), into: &out)
-    }
+    row.apply(access, for: lineage, in: graph)
+    if storage(at: step) == .memory { storeInMemory(row, into: &out) } else { commit(row, into: &out) }
     note(RowVersion(row: row.key, version: row.writes), isWrite: true, isDeclared: row.declared != nil, unit)
     observe(.wrote, row.state, step, unit, items: lineage.items, into: &out)
     if access.change == nil { out.observe(.effect(effect)) }
     if isStale { observe(.stale, row.state, step, unit, into: &out) }
+  }
+
+  private func commit(_ row: StoredRow, into out: inout LabOutbox) {
+    commit(.rows(deployment.sharedRows.write(row)), into: &out)
+    if let declared = row.declared, deployment.sharedRows.isAgeTested(declared) {
+      tellDatabase(.written(key: row.key), into: &out)
+    }
   }
 
   func tellDatabase(_ notice: DatabaseNotice, into out: inout LabOutbox) {
@@ -191,7 +231,8 @@ extension NodeMachine {
   }
 
   func restoreReads(at step: StepID, _ unit: UnitHandle) {
-    for access in self[programOf: unit].rowSteps {
+    // The versions of rows in memory begin anew after a crash.
+    for access in self[programOf: unit].rowSteps where storage(at: access) != .memory {
       let row = committedRow(at: access, for: units[unit].work.lineage).key
       guard let version = database.versions[storedRead(of: row, at: step, unit)] else { continue }
       note(RowVersion(row: row, version: version), unit)
@@ -210,14 +251,18 @@ extension NodeMachine {
     _ outcome: RowEvent.Outcome, _ state: RowState, _ step: StepID, _ unit: UnitHandle, items: ItemPath? = nil,
     into out: inout LabOutbox
   ) {
+    var event = rowEvent(outcome, state, step, unit)
+    event.unit.items = items ?? event.unit.items
+    out.observe(.row(event))
+  }
+
+  func rowEvent(_ outcome: RowEvent.Outcome, _ state: RowState, _ step: StepID, _ unit: UnitHandle) -> RowEvent {
     // Give a durable workflow one attempt id for its whole life, because it resumes rather than restarts.
     let owner = attemptOwner(of: unit)
     let resumes = node.work == .durable && !deployment[step].isInActivity
     let attempt = resumes ? units[owner].identity &+ (units[owner].path.last ?? 0) : attemptID(of: owner)
     let number = UInt32(truncatingIfNeeded: attempt &+ UInt64(id.raw))
-    var work = units[unit].work
-    work.items = items ?? work.items
-    out.observe(.row(RowEvent(outcome, unit: work, step: step, attempt: number, state: state.raw)))
+    return RowEvent(outcome, unit: units[unit].work, step: step, attempt: number, state: state.raw)
   }
 }
 

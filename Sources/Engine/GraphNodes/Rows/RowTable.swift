@@ -1,3 +1,4 @@
+import MachineContract
 public import Primitives
 public import ProgressGraph
 
@@ -17,6 +18,27 @@ public struct StoredRow: Equatable, Sendable {
   /// How many serializable transactions have committed after reading it, and after writing it.
   var serializableReads: UInt32 = 0
   var serializableWrites: UInt32 = 0
+  /// In a stream job with windows: the `JobClock` at its last write.
+  var writtenAt: UInt64 = 0
+
+  var lineage: Lineage { Lineage(root: root, items: items) }
+
+  mutating func apply(_ write: RowAccess, for lineage: Lineage, in graph: Graph) {
+    (state, writes, age) = (write.state(after: state), writes + 1, .zero)
+    if root == 0 { (root, items) = (lineage.root, graph.items(lineage.items, deciding: write.field)) }
+  }
+
+  /// Goes back to `initial`. That makes a new version, so `if: unchanged` notices it.
+  mutating func expire(in graph: Graph) -> RowUpdate {
+    let update = expiry(from: state, in: graph)
+    (state, writes, age) = (graph.rows[update.row].initial, writes + 1, update.age)
+    return update
+  }
+
+  func expiry(from state: RowState, in graph: Graph) -> RowUpdate {
+    guard let declared, let age = graph.rows[declared].expires else { preconditionFailure("the row has no `expires`") }
+    return RowUpdate(row: declared, root: root, items: items, state: state.raw, age: age, isExpiry: true)
+  }
 }
 
 /// A transaction that holds row locks, and waits for another.
@@ -31,6 +53,7 @@ public enum RowWrite: Equatable, Sendable {
   case locks([StoredLock])
   case waits([LockWait])
   case key(UInt64)
+  case appendTime(RowVersion)
 
   /// False for what only the instances of one node see.
   var isShared: Bool { if case .row(let row, _) = self { row.declared != nil } else { true } }
@@ -57,14 +80,19 @@ public struct RowTable: Equatable, Sendable {
   /// On declared rows. Those on a node's own rows are in `NodeStore.locks`.
   private(set) var locks: [StoredLock] = []
   private(set) var waits: [LockWait] = []
-  /// The keys of effects and writes that several nodes perform.
+  /// The keys of effects and writes that several nodes perform, and the writes that are journal entries.
   private(set) var keys = KeySet()
+  private(set) var appendTimes = AppendTimes()
 
   subscript(key: UInt64) -> StoredRow? { rows[key] }
 
+  var all: [StoredRow] { rows.keys.compactMap { rows[$0] } }
   var scanned: [StoredRow] { candidates.compactMap { rows[$0.row] } }
 
-  var isEmpty: Bool { rows.isEmpty && locks.isEmpty && keys == KeySet() }
+  var isEmpty: Bool { rows.isEmpty && locks.isEmpty && keys == KeySet() && appendTimes == AppendTimes() }
+
+  /// Stores a row that no scan selects.
+  mutating func set(_ row: StoredRow) { absorb(.row(row, isScanned: false)) }
 
   mutating func absorb(_ write: RowWrite) {
     switch write {
@@ -77,6 +105,7 @@ public struct RowTable: Equatable, Sendable {
     case .locks(let locks): self.locks = locks
     case .waits(let waits): self.waits = waits
     case .key(let key): keys.insert(key)
+    case .appendTime(let entry): appendTimes.entries.set(entry)
     }
   }
 
@@ -118,6 +147,7 @@ extension RowTable: Fingerprintable {
     fingerprinter.feed(locks)
     fingerprinter.feed(waits)
     fingerprinter.feed(keys)
+    if appendTimes != AppendTimes() { fingerprinter.feed(appendTimes.entries) }
   }
 }
 
@@ -130,6 +160,7 @@ extension StoredRow: Fingerprintable {
     fingerprinter.feed(writes)
     fingerprinter.feed(Int(age.microseconds))
     fingerprinter.feed(UInt64(serializableReads) << 32 | UInt64(serializableWrites))
+    if writtenAt > 0 { fingerprinter.feed(writtenAt) }
   }
 }
 
@@ -147,6 +178,7 @@ extension RowWrite: Fingerprintable {
     case .locks(let locks): fingerprinter.feed(locks.reduce(2) { $0 &+ $1.fingerprint })
     case .waits(let waits): fingerprinter.feed(waits.reduce(3) { $0 &+ $1.fingerprint })
     case .key(let key): fingerprinter.feed(numbers: 4, then: key)
+    case .appendTime(let entry): fingerprinter.feed(numbers: 5, then: entry)
     }
   }
 }

@@ -8,6 +8,7 @@ public final class SharedRows: Sendable {
   /// Indexed by row: the accesses that test its age, and those that scan it.
   private let ageTests: [[RowAccess]]
   private let scans: [[RowAccess]]
+  private let declared: [DeclaredRow]
   /// Indexed by handler, and by channel: the rows with an `initial` state that a trigger there creates.
   let createdByHandler: [RowSet]
   let createdByChannel: [RowSet]
@@ -18,11 +19,12 @@ public final class SharedRows: Sendable {
   let pollers: [Poller]
   /// The greatest `older` of the design.
   package let longestAge: SimDuration
-  /// For how long each `dedup_window` or open breaker can make a firing do nothing, the shortest first.
+  /// For how long each `dedup_window`, `expires` or open breaker can make a firing do nothing, the shortest first.
   package let memories: [SimDuration]
 
   init(_ index: GraphIndex, machines: [[MachineID]]) {
     let graph = index.graph
+    declared = graph.rows
     let flow = RowFlow(index)
     let accesses = graph.rows.indices.map { row in graph.steps.compactMap(\.row).filter { $0.declared == row } }
     ageTests = accesses.map { $0.filter { $0.older != nil } }
@@ -38,10 +40,11 @@ public final class SharedRows: Sendable {
     pollers = Poller.all(in: index)
     longestAge = graph.steps.compactMap(\.row?.older).max() ?? .zero
     let breakers = graph.steps.compactMap { if case .call(let call) = $0.verb { call.policy.breaker } else { nil } }
-    memories = Set(breakers.map(\.length) + graph.nodes.compactMap(\.dedupWindow?.finite)).sorted()
+    let lifetimes = graph.rows.compactMap(\.expires)
+    memories = Set(lifetimes + breakers.map(\.length) + graph.nodes.compactMap(\.dedupWindow?.finite)).sorted()
     stepsWithSharedKey = Self.stepsWithSharedKey(index)
     let steps = graph.stepIDs.filter { graph[$0].row?.declared != nil } + stepsWithSharedKey
-    users = index.nodes(of: steps).flatMap { machines[$0.index] }
+    users = (index.nodes(of: steps) + graph.rows.compactMap(\.owner)).withoutRepeats.flatMap { machines[$0.index] }
   }
 
   /// The receiver deduplicates by idempotency key across senders, so a sweep shares it with the node that it retries
@@ -65,13 +68,17 @@ public final class SharedRows: Sendable {
 
   public func isScanned(_ row: Int) -> Bool { !scans[row].isEmpty }
 
-  func isAgeTested(_ row: Int) -> Bool { !ageTests[row].isEmpty }
+  func isAgeTested(_ row: Int) -> Bool { !ageTests[row].isEmpty || declared[row].expires != nil }
 
-  /// The next age at which some step treats the row differently.
+  /// The row's `expires`, unless that would change nothing.
+  func lifetime(of row: StoredRow) -> SimDuration? {
+    row.declared.flatMap { row.state == declared[$0].initial ? nil : declared[$0].expires }
+  }
+
+  /// The next age at which the row expires, or some step treats it differently.
   func nextAge(of row: StoredRow) -> SimDuration? {
-    row.declared.flatMap {
-      ageTests[$0].filter { $0.selects(row.state) }.compactMap(\.older).filter { $0 > row.age }.min()
-    }
+    let tested = row.declared.map { ageTests[$0].filter { $0.selects(row.state) }.map(\.older) } ?? []
+    return (tested + [lifetime(of: row)]).compactMap(\.self).filter { $0 > row.age }.min()
   }
 }
 

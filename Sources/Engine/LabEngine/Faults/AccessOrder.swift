@@ -50,6 +50,8 @@ package struct AccessOrder: Sendable {
       state = event.outcome == .scanned ? min(1, event.state) : seen?.raw ?? 0
     }
 
+    var isWrite: Bool { outcome == .wrote || outcome == .staged }
+
     /// Equal for accesses with the same step, outcome and state.
     package var kind: UInt64 {
       UInt64(UInt32(bitPattern: state)) << 32 | UInt64(step.index << 8 | Int(outcome.rawValue))
@@ -76,7 +78,7 @@ package struct AccessOrder: Sendable {
     var previousRead: Int?
 
     /// True if the event changes its resource: a row write, a row lock, or an arrival (which affects later admission).
-    var changes: Bool { access.map { $0.outcome == .wrote || $0.outcome == .locked } ?? true }
+    var changes: Bool { access.map { $0.isWrite || $0.outcome == .locked } ?? true }
   }
 
   static let rounds = 3
@@ -97,6 +99,8 @@ package struct AccessOrder: Sendable {
   /// By attempt, the position of its last read of a row.
   private var lastReads = LookupTable<UInt64, Int>()
   private var holds = 0
+  /// The steps of stream jobs that have staged a write.
+  private var stagingSteps: [StepID] = []
 
   init(_ deployment: Deployment, thinsCounters: Bool) {
     if thinsCounters, deployment.graph.rows.contains(where: { $0.range != nil }) {
@@ -112,6 +116,17 @@ package struct AccessOrder: Sendable {
 
   /// The event with which a top-level trigger entered the system.
   package func entry(of root: UInt64) -> Event? { triggers[root].map { events[$0] } }
+
+  /// Where the record arrived whose work made this access in a stream job; nil for any other event.
+  package func arrivals(ofRecordAt position: Int) -> (atJob: Event, atBroker: Event?)? {
+    let event = events[position]
+    guard let step = event.access?.step else { return nil }
+    let node = deployment.graph[deployment.graph[step].handler].node
+    guard deployment[node].kind == .stream else { return nil }
+    let arrivals = events[..<position].filter { $0.access == nil && $0.root == event.root && $0.path == event.path }
+    let atBroker = arrivals.first { arrival in arrival.gate.map { deployment.node(at: $0.machine) == nil } ?? false }
+    return arrivals.last { $0.resource == .door(deployment.machine(of: node)) }.map { ($0, atBroker) }
+  }
 
   /// How often work has passed a point before or after a step.
   func passes(of point: FaultPoint) -> Int { Self.position(of: point).map { points[$0] } ?? 0 }
@@ -181,7 +196,7 @@ package struct AccessOrder: Sendable {
       let position = positions.value(for: event.actor, default: attempts.count)
       if position == attempts.count { attempts.append(0) }
       attempts[position] = (attempts[position] ^ access.kind).fingerprint
-      if access.outcome == .wrote { writes.feed(access.kind) }
+      if access.isWrite { writes.feed(access.kind) }
     }
     return attempts.withoutRepeats.reduce(writes.value, &+)
   }
@@ -271,7 +286,10 @@ package struct AccessOrder: Sendable {
     // A scan reads the rows of all values.
     let isScanned = row.declared.map(deployment.sharedRows.isScanned) ?? false
     let value = isScanned ? 0 : deployment.value(of: row.field, for: unit.lineage).packed
-    let isNews = count(unit.root.fingerprint ^ unit.path &+ access.kind, of: access.kind, timer: timer)
+    if observed.outcome == .staged, !stagingSteps.contains(observed.step) { stagingSteps.append(observed.step) }
+    // These only report on another access. They are recorded all the same, because a hold counts them.
+    let isReport = observed.outcome == .expired || observed.outcome == .wrote && stagingSteps.contains(observed.step)
+    let isNews = !isReport && count(unit.root.fingerprint ^ unit.path &+ access.kind, of: access.kind, timer: timer)
     let previousRead = row.isRead ? lastReads.updateValue(events.count, forKey: attempt) : lastReads[attempt]
     events.append(
       Event(

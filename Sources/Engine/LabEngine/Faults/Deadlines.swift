@@ -68,6 +68,8 @@ package struct Deadlines: Sendable {
   private var killed: [Work: Int?] = [:]
   /// How many kills between the first and the last gave no length.
   package private(set) var omittedKills = 0
+  /// The steps of stream jobs that found a window closed. That shows only after the outage, and so gives no instant.
+  package private(set) var lateSteps: [StepID] = []
   /// The time of the latest failure or passed deadline.
   private var lastEvent: SimInstant
   /// True once the recovery has begun, which no outage lasts into.
@@ -91,7 +93,9 @@ package struct Deadlines: Sendable {
     case .acknowledged(let record): succeed(Key(record))
     case .timedOut(let unit, let step): pass(Key(unit, step), at: now)
     case .effect(let effect): pass(Key(effect.unit, effect.step), at: now)
-    case .row(let event): if event.outcome == .wrote { pass(Key(event.unit, event.step), at: now) }
+    case .row(let event):
+      if event.outcome == .wrote { pass(Key(event.unit, event.step), at: now) }
+      if event.outcome == .expired, !lateSteps.contains(event.step) { lateSteps.append(event.step) }
     case .rowUpdated(let update): if update.age > .zero { pass(Key(update), at: now) }
     case .expired(let record): pass(Key(record), at: now)
     case .failed(let unit, _, .killed): kill(unit, at: now)
@@ -103,7 +107,7 @@ package struct Deadlines: Sendable {
     case .arrived, .attached, .accepted, .began, .ended, .replayed, .chose, .finished, .checkpointed,
       .rewound, .failed, .strandFailed, .aborted, .compensating, .waiting, .signalled, .signalTaken,
       .deduplicated, .outdated, .read, .replied, .replyIgnored, .stored, .started, .due, .suspended, .checkpointStored,
-      .storedAgain, .passedOver, .lock, .secondStart:
+      .storedAgain, .passedOver, .client, .lock, .secondStart:
       break
     }
   }

@@ -89,8 +89,12 @@ package struct FaultPlanner {
     var start = SimDuration.zero
     for machine in deployment.machines(of: node) {
       let restart = start + fault.kind.duration
+      planned.injections.append(.init(after: start, .drain(machine)))
+      if !deployment.channelsRequeued(by: node).isEmpty {
+        planned.injections.append(.init(after: start + grace, .act(.invoke(machine, .shutDown))))
+      }
       planned.injections += [
-        .init(after: start, .drain(machine)), .init(after: start + grace, .act(.crash(machine, .keepPending))),
+        .init(after: start + grace, .act(.crash(machine, .keepPending))),
         .init(after: restart, .act(.restart(machine))), .init(after: restart, .act(.accept(machine))),
       ]
       if let changes, !graph[node].isPinned {
@@ -106,7 +110,7 @@ package struct FaultPlanner {
     typealias Sign = PlannedHold<LabMachine>.Sign
     let end: Sign = until.map { graph[$0].row == nil ? .point(.after(.step($0))) : .access($0) } ?? .arrival
     // A firing that is held back is not late, so no row may age meanwhile.
-    let hasAges = deployment.sharedRows.longestAge > .zero
+    let hasAges = deployment.sharedRows.longestAge > .zero || graph.rows.contains { $0.expires != nil }
     let hold = PlannedHold(
       at: machines(of: target), from: fault.point == .at(.start) ? .arrival : .point(fault.point), nth: fault.nth,
       until: end, times: times, freezesFor: { if case .invoke(_, .tick) = $0 { hasAges } else { false } })

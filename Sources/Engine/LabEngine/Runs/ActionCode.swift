@@ -38,6 +38,7 @@ package enum ActionCode {
     case .invoke(let machine, .storeTwice(let nth)): "twice \(machine.raw) \(nth)"
     case .invoke(let machine, .startLate(let node, let delay)): "late \(machine.raw) \(node.raw) \(delay.microseconds)"
     case .invoke(let machine, .owner(let isAway)): "\(isAway ? "hold" : "claim") \(machine.raw)"
+    case .invoke(let machine, .shutDown): "shutdown \(machine.raw)"
     case .invoke(let machine, .signal(let signal)):
       "signal \(machine.raw) \(signal.name.raw) \(signal.root) \(signal.id)"
     case .invoke(let machine, .recover(let operation)):
@@ -99,7 +100,7 @@ package enum ActionCode {
     case "accept": return reader.machine(of: 1).map { .accept($0) }
     case "sever": return reader.link().map { .sever(from: $0, to: $1) }
     case "heal": return reader.link().map { .heal(from: $0, to: $1) }
-    case "trigger", "tick", "poison", "twice", "late", "signal", "hold", "claim", "change":
+    case "trigger", "tick", "poison", "twice", "shutdown", "late", "signal", "hold", "claim", "change":
       return reader.operation(verb)
     case "recover", "fix", "redrive", "redrive-singly", "unsuspend", "rerun": return reader.recovery(verb)
     default: return nil
@@ -220,6 +221,7 @@ package enum ActionCode {
         return .invoke(machine, .change(StepID(raw: step)))
       case .node where (verb == "hold" || verb == "claim") && words.count == 1:
         return .invoke(machine, .owner(isAway: verb == "hold"))
+      case .node where verb == "shutdown" && words.count == 1: return .invoke(machine, .shutDown)
       case .broker where verb == "twice" && words.count == 2:
         guard let nth = Int(words[1]), nth > 0 else { return nil }
         return .invoke(machine, .storeTwice(nth: nth))

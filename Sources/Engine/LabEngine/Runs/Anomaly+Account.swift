@@ -23,6 +23,7 @@ extension Anomaly {
   }
 
   private func addRow(to account: inout AnomalyAccount, in graph: Graph) {
+    account.row = forgottenRow.map { graph[graph.rows[$0].name] }
     var position: Int?
     if case .row(let row, let state) = subject {
       account.state = graph.rows[row].name(of: state)
@@ -43,6 +44,7 @@ extension Anomaly {
       case .state(let state): row.name(of: state)
       case .crash(let node): "(\(graph[node].name) crashes)"
       case .failure(let node): "(\(graph[node].name) fails)"
+      case .expiry: "(expires)"
       case .omission: "…"
       }
     }

@@ -323,6 +323,6 @@ extension Execution {
     let breakers = graph.steps.compactMap { if case .call(let call) = $0.verb { call.policy.breaker } else { nil } }
     let age = graph.handlers.contains(where: \.isFiredByTimer) ? .zero : deployment.sharedRows.longestAge
     let refill = deployment.rules > .release5 ? timeToRefillTokens : .zero
-    return breakers.map(\.length).reduce(max(age, refill), max)
+    return breakers.map(\.length).reduce(max(age, refill, judge.timeToExpireClaims), max)
   }
 }

@@ -2,6 +2,7 @@ import GraphNodes
 import MachineContract
 import Primitives
 import ProgressGraph
+import Properties
 
 /// From when a run's horizon counts, beside its faults: from the end of the last thing that the file itself puts off.
 ///
@@ -69,7 +70,7 @@ struct Horizon: Sendable {
     start = max(lastTrigger, lastFiring)
     let graph = deployment.graph
     let leases = graph.channels.filter { $0.hold != $0.lease && ($0.product != nil || Self.isLong($0.lease)) }
-    let waits = leases.compactMap(\.lease.finite) + [deployment.sharedRows.longestAge]
+    let waits = leases.compactMap(\.lease.finite) + [deployment.sharedRows.longestAge, graph.longestExpiringClaim]
     renewedWait = waits.filter { $0 * 2 > graph.horizon }.max() ?? .zero
     length = graph.horizon
     hasDeadlines = graph.steps.contains { $0.within != nil }
@@ -143,7 +144,7 @@ struct Horizon: Sendable {
       .strandFailed, .aborted, .compensating, .timedOut, .signalled, .signalTaken, .deduplicated, .outdated, .read,
       .called, .answered, .callFailed, .replied, .replyIgnored, .stored, .leaseExpired, .acknowledged, .parked,
       .dropped, .expired, .started, .due, .missed, .suspended, .checkpointStored, .outputAborted, .storedAgain,
-      .passedOver, .row, .rowUpdated, .recovery, .control, .secondStart:
+      .passedOver, .client, .row, .rowUpdated, .recovery, .control, .secondStart:
       break
     }
   }
@@ -221,7 +222,7 @@ struct Horizon: Sendable {
   }
 
   /// Also counts the attempts of the activities around the step, and those in which a person is asked again.
-  private func mostExecutions(of step: StepID) -> Int {
+  private func mostPostponements(of step: StepID) -> Int {
     let activities = graph.bodies(around: step).filter { graph[$0].verb.isActivity }
     let retries = activities.map { graph.limitedRetries(of: $0) ?? Self.countedRetries }
     let attempts = retries.reduce(1) { min(1_000_000, $0 * ($1 + 1)) }
@@ -234,7 +235,7 @@ struct Horizon: Sendable {
   @inline(never)
   private mutating func postpone(_ place: Place, until end: SimInstant) {
     let count = begun[place, default: 0]
-    guard count < deployment[place.step].mostExecutions || count < mostExecutions(of: place.step) else { return }
+    guard count < deployment[place.step].mostExecutions || count < mostPostponements(of: place.step) else { return }
     begun[place] = count + 1
     var turn = Fingerprinter()
     turn.feed(place.unit)

@@ -30,6 +30,7 @@ package struct LogPromises: Sendable, Fingerprintable {
       .failed, .strandFailed, .aborted, .retrying, .compensating, .effect, .deduplicated, .outdated, .read, .called,
       .answered, .callFailed, .replied, .replyIgnored, .delivered, .leaseExpired, .acknowledged, .parked, .dropped,
       .expired, .started, .due, .missed, .suspended, .checkpointStored, .outputAborted, .storedAgain, .passedOver,
+      .client,
       .waiting, .timedOut, .signalled, .signalTaken, .row, .rowUpdated, .lock, .recovery, .control, .secondStart:
       break
     }

@@ -152,7 +152,7 @@ extension RedeliveryLoop.Round {
     case .accepted, .attached, .replayed, .chose, .checkpointed, .checkpointStored, .outputAborted, .rewound, .aborted,
       .suspended, .compensating, .waiting, .timedOut, .signalled, .signalTaken, .read, .row, .rowUpdated, .lock,
       .storedAgain, .secondStart,
-      .parked, .passedOver, .dropped, .expired, .started, .due, .missed, .recovery:
+      .parked, .passedOver, .client, .dropped, .expired, .started, .due, .missed, .recovery:
       return false
     }
     return true

@@ -72,7 +72,8 @@ package struct Sweeps: Sendable {
     case .arrived, .accepted, .began, .performed, .ended, .replayed, .finished, .checkpointed, .checkpointStored,
       .outputAborted, .rewound, .aborted, .suspended, .retrying, .attached, .compensating, .waiting, .signalled,
       .signalTaken, .deduplicated, .outdated, .read, .lock, .called, .answered, .replied, .replyIgnored, .stored,
-      .storedAgain, .delivered, .leaseExpired, .acknowledged, .parked, .passedOver, .dropped, .expired, .started,
+      .storedAgain, .delivered, .leaseExpired, .acknowledged, .parked, .passedOver, .client, .dropped, .expired,
+      .started,
       .recovery:
       false
     }
@@ -90,7 +91,8 @@ package struct Sweeps: Sendable {
     } else if case .row(let event) = observation, let row = deployment[event.step].row?.declared {
       isNews = update(row, for: event.unit.lineage, to: Row(state: RowState(raw: event.state)))
     } else if case .rowUpdated(let change) = observation {
-      isNews = update(change.row, for: change.lineage, to: Row(state: RowState(raw: change.state), age: change.age))
+      let state = change.isExpiry ? deployment.graph.rows[change.row].initial : RowState(raw: change.state)
+      isNews = update(change.row, for: change.lineage, to: Row(state: state, age: change.age))
     } else if case .effect(let effect) = observation {
       isNews = seen.insert(
         Self.owner(effect.unit.root).fingerprint ^ effect.step.fingerprint ^ effect.unit.items.positions.raw)

@@ -16,7 +16,8 @@ extension WorkObservation {
     case .row(let event): event.step
     case .arrived, .accepted, .finished, .checkpointed, .rewound, .aborted, .attached, .compensating, .signalled,
       .replied, .replyIgnored, .stored, .delivered, .leaseExpired, .acknowledged, .parked, .dropped, .expired, .started,
-      .due, .missed, .suspended, .checkpointStored, .outputAborted, .storedAgain, .passedOver, .lock, .rowUpdated,
+      .due, .missed, .suspended, .checkpointStored, .outputAborted, .storedAgain, .passedOver, .client, .lock,
+      .rowUpdated,
       .recovery, .secondStart:
       nil
     }

@@ -81,7 +81,7 @@ package final class ObservedDesign {
       $0.handlers.filter { graph[$0].triggers.contains(.rpc) || graph.startsTraces($0) }
     }
     onlyEffects = graph.handlerIDs.map { [index] handler in
-      let effects = index.steps(of: handler).filter { graph[$0].verb.ownEffect != nil }
+      let effects = index.steps(of: handler).filter { graph[$0].verb.ownEffect != nil && !graph.usesMemory($0) }
       return effects.count == 1 ? effects[0] : nil
     }
     namedSteps = graph.nodes.map { _ in [:] }
@@ -138,6 +138,7 @@ package final class ObservedDesign {
   /// True if a span of this role can stand for the step by its name.
   func fits(_ step: StepID, _ role: SpanRole) -> Bool {
     guard role != .unknownStatement else { return false }
+    if role.isDatabase, graph.usesMemory(step) { return false }
     let verb = graph[step].verb
     if case .read = verb { return role != .write && role != .call }
     if case .write = verb { return role != .read && role != .call }
@@ -220,6 +221,7 @@ package final class ObservedDesign {
   }
 
   private func effectName(of id: StepID, in node: NodeID) -> String? {
+    guard !graph.usesMemory(id) else { return nil }
     let verb = graph[id].verb
     if case .effect(let name, _) = verb { return "does \(name.raw)" }
     if let name = verb.ownEffect { return "\(node.raw) writes \(name.raw)" }

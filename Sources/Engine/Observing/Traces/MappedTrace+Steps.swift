@@ -116,7 +116,7 @@ extension MappedTrace {
       if case .effect = design.graph[step].verb {
         false
       } else {
-        design.fits(step, span.role) && (lacksSpans(step) || isOpaque)
+        design.fits(step, span.role) && !design.graph.usesRowInNode(step) && (lacksSpans(step) || isOpaque)
       }
     }
     guard unnamed.count == 1 else { return [] }

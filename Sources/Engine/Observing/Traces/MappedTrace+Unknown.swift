@@ -83,6 +83,7 @@ extension MappedTrace {
   private func mayImplementStep(_ span: SpanRecord, in attempt: Attempt, of node: NodeID) -> Bool {
     if span.role.isDatabase, design.graph[node].work != .none { return true }
     return (attempt.handler.map(design.index.steps) ?? design.stepsOfNode[node.index]).contains { step in
+      guard !design.graph.usesRowInNode(step) else { return false }
       let verb = design.graph[step].verb
       if span.role.isDatabase, design.isTransactional(step) || verb.ownEffect != nil && verb.key != nil { return true }
       if case .write = verb, !span.role.isDatabase { return false }

@@ -90,7 +90,8 @@ extension TriggerJudge {
     let count = deliveries.reduce(spans) { max($0, Int($1.deliveryNumber)) }
     // A durable run and a stream job resume without another delivery.
     let resumes = design.graph[node].work == .durable || design.graph[node].kind == .stream
-    let limit = resumes ? nil : design.graph.reader(handler, of: channel).limit(at: design.graph[node])
+    let reader = design.graph.reader(handler, of: channel)
+    let limit = resumes ? nil : reader.limit(at: design.graph[node])
     if let limit, count > limit.deliveries {
       let failures = worked.count { $0.result == .failed }
       let counted = [.all, .calls].contains(design.graph[channel].counts) ? count : 0
@@ -105,8 +106,9 @@ extension TriggerJudge {
     }
     if messages.parked.contains(channel) { return true }
     let isExhausted = design.graph[channel].counts != .crashes && count >= limit?.deliveries ?? .max
+    let isSkipped = reader.skipsFailures && last.result == .failed
     let isAcknowledged =
-      worked.contains { $0.result == .succeeded } || design.graph[node].acknowledgement == .before
+      isSkipped || worked.contains { $0.result == .succeeded } || design.graph[node].acknowledgement == .before
       || message.contains { $0.kind == .ack && $0.node == node } || isExhausted && limit?.then == .drop
     if isAcknowledged, !resumes { messages.acknowledged.append(last) }
     // Most brokers park a message without a span.

@@ -138,6 +138,8 @@ extension EffectCatalogue {
     guard graph[step].writesRow, let access = graph[step].row, access.declared == nil || !access.isAtomic else {
       return false
     }
+    // A job runs the records of one row in turn, and no expectation judges memory.
+    if [.job, .memory].contains(graph.rowStorage(at: step)) { return false }
     let handler = graph[step].handler
     return (index.steps(of: handler) + [graph.scan(of: handler)].compactMap(\.self)).contains {
       graph[$0].readsRow && graph[$0].rowName == graph[step].rowName

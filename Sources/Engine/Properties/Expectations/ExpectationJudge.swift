@@ -166,6 +166,7 @@ struct ExpectationJudge {
     let reason: AnomalyReason =
       switch gap?.state {
       case .skipped: .skipped
+      case .handled where gap?.forgottenRow != nil: .skipped
       case .ignored, .handled: .swallowed
       case .told, .unanswered, .gaveUp, .displaced: .abandoned
       case .lost, .stuck, .parked, .forwarded, .expired, .cancelled, .superseded, nil: .omitted

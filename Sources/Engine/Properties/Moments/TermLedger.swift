@@ -47,6 +47,8 @@ struct TermLedger: Sendable {
     } else if case .rowUpdated(let update) = observation, update.age == .zero {
       let creation = TermChange(root: update.root, at: event)
       note(RowState(raw: update.state), ofRow: update.row, in: update.lineage.items, as: creation, catalogue)
+    } else if case .rowUpdated(let update) = observation, update.isExpiry {
+      noteExpiry(update, catalogue)
     }
   }
 
@@ -97,7 +99,18 @@ struct TermLedger: Sendable {
       guard case .row(row, let states) = side.term else { return nil }
       let value = Lineage(root: change.root, items: catalogue.graph.items(items, deciding: side.field))
       let fact = TermValues.Fact(value: value, holds: states.contains(state), change: change)
+      if facts.contains(where: { $0.isOfEarlierLife && $0.value.items == value.items }) { return nil }
       return facts.filter { $0.value.items != value.items } + [fact]
+    }
+  }
+
+  private mutating func noteExpiry(_ update: RowUpdate, _ catalogue: EffectCatalogue) {
+    for side in catalogue.terms.sides where side.term.row == update.row {
+      guard side.isCondition || catalogue.graph.expectations.implies[side.implication].isNegated,
+        let fact = facts(of: side, under: update.root).firstIndex(where: { $0.holds && $0.value.items == update.items })
+      else { continue }
+      let position = position(of: side, root: update.root)
+      all[position][isCondition: side.isCondition][fact].isOfEarlierLife = true
     }
   }
 

@@ -12,6 +12,8 @@ struct TermValues: Sendable {
     var compensations = IdentifierSet<NameID>()
     /// True if those of another trigger can.
     var isOfSharedValue = false
+    /// True for the last state of a row that has expired, which no later write replaces.
+    var isOfEarlierLife = false
     let change: TermChange
   }
 
@@ -80,6 +82,7 @@ extension TermValues.Fact: Fingerprintable {
     fingerprinter.feed(value.items)
     fingerprinter.feed(holds)
     fingerprinter.feed(isOfSharedValue)
+    if isOfEarlierLife { fingerprinter.feed(true) }
     compensations.feed(into: &fingerprinter)
   }
 }

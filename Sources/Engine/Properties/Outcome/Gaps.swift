@@ -49,6 +49,8 @@ struct Gap {
   var items = ItemPath.none
   /// Why the work was taken for that of another value, if it was.
   var confusion: AnomalyReason?
+  /// The row that made the work skip the step by losing a write, as a position in `Graph.rows`.
+  var forgottenRow: Int?
   /// True at a step that a shared row guards, which any trigger may do for all.
   var isGuarded = false
   /// True in a branch that its `join` did not need.
@@ -140,7 +142,7 @@ struct Gaps {
       }
     }
     for queue in catalogue.index.subscribers(of: record.channel)
-    where !evidence.copies(of: record).contains(where: { $0.channel == queue }) {
+    where !record.isUncommitted && !evidence.copies(of: record).contains(where: { $0.channel == queue }) {
       unstarted += catalogue.index.consumers(of: queue).map {
         Gap(state: .stuck, handler: $0, record: position, step: record.seenAt)
       }
@@ -283,6 +285,7 @@ struct Gaps {
       if evidence.isKnown(step, in: work) { return }
     } else if work.isFinished && gap.state == .skipped || gap.state.isCaught {
       splitOffConfused(.skipped, from: &gap, at: step, in: position)
+      if gap.state == .skipped, catalogue.rows.canForget { splitOffForgotten(from: &gap, at: step, in: position) }
     }
     if gap.state == .displaced {
       splitOff(
@@ -308,6 +311,31 @@ struct Gaps {
       return evidence.isKeyTooCoarse(at: step, for: name, lineage, isSharedOnPurpose: gap.state == .superseded)
     }
     splitOff(confused, as: reason, from: &gap, at: step, in: work)
+  }
+
+  /// Moves the effects that were skipped only because a row has lost a write to a gap of their own.
+  private mutating func splitOffForgotten(from gap: inout Gap, at step: StepID, in work: Int) {
+    guard let path = ShadowPath(of: work, item: gap.items, event: event(of: work), evidence),
+      let row = path.row(withholding: step)
+    else { return }
+    let root = ledger.works[work].unit.root
+    let (lineage, isShared) = (Lineage(root: root, items: gap.items), gap.isGuarded && gap.items == .none)
+    func exists(_ name: NameID) -> Bool {
+      evidence.isApplied(name, for: lineage) || isShared && !evidence.effects(named: name).isEmpty
+    }
+    // A message that other work has sent has gaps of its own.
+    if catalogue.names[step.index].first.map(exists) == true { return }
+    let missing = gap.effects.elements.filter { !exists($0) }
+    // Another way has led to all that its messages were for.
+    let lacksOnlyMessages =
+      missing.count < gap.effects.count
+      && missing.allSatisfy { catalogue.requests.carriers.contains($0) && !evidence.isRequired($0) }
+    guard !missing.isEmpty, !lacksOnlyMessages else { return }
+    var forgotten = gap
+    forgotten.state = path.isHandled ? .handled : .lost
+    forgotten.forgottenRow = row
+    add(forgotten, .step(step, work: work), IdentifierSet(missing), to: root)
+    gap.effects = IdentifierSet(gap.effects.elements.filter { !missing.contains($0) })
   }
 
   private mutating func splitOff(

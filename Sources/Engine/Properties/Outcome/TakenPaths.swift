@@ -38,7 +38,28 @@ extension Evidence {
       guard graph[stop].verb.isStop, work.begun.contains(stop), let call = graph[stop].parent else { continue }
       if !hasSucceededInRecovery(call, work), state(afterFallbackOf: call, in: work) == .parked { return .parked }
     }
-    return isOffPath(step, in: position, item: item) ? .skipped : graph.isLeftBehind(step) ? .handled : .lost
+    if isOffPath(step, in: position, item: item) { return .skipped }
+    if isRequestKeyedByWork(work), isDecidedByRecognisedTransaction(step, in: work) { return .superseded }
+    return graph.isLeftBehind(step) ? .handled : .lost
+  }
+
+  /// True if the work skipped a transaction as a repeat, and the step is in it or behind a `stop` in it. The path is
+  /// then that of the work that committed it, which has its own gaps.
+  private func isDecidedByRecognisedTransaction(_ step: StepID, in work: WorkRecord) -> Bool {
+    let names = catalogue.flow.effects(of: step, hasBegun: true).elements
+    if names.contains(where: { isKeyTooCoarse(at: step, for: $0, work.unit.lineage, isSharedOnPurpose: true) }) {
+      return false
+    }
+    if graph[work.unit.node].work == .transactional, work.begun.isEmpty { return true }
+    let steps = catalogue.index.steps(of: work.unit.handler)
+    return steps.contains { transaction in
+      guard transaction < step, graph[transaction].verb.isTransaction, work.ended.contains(transaction) else {
+        return false
+      }
+      let inner = steps.filter { catalogue.nestings[$0.index].dropFirst().contains(transaction) }
+      let decidesStep = inner.contains(step) || !work.begun.contains(step) && inner.contains { graph[$0].verb.isStop }
+      return decidesStep && !inner.contains(where: work.begun.contains)
+    }
   }
 
   /// The call or block whose `on_error` let the work go on without this step: the step itself, or one around it.

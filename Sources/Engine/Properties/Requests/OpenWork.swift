@@ -216,7 +216,7 @@ struct OpenWork {
     guard !graph.rows.isEmpty else { return [] }
     let handlers = certainHandlers(behind: gap).filter { !hasFinished($0) && !isTooLate($0, at: gap) }
     return handlers.flatMap(catalogue.index.steps(of:)).compactMap { step in
-      guard graph[step].isTransition, catalogue.index[step].isCertain, catalogue.index[step].event == nil,
+      guard graph.isLastingTransition(step), catalogue.index[step].isCertain, catalogue.index[step].event == nil,
         let access = graph[step].row, let declared = access.declared
       else { return nil }
       let entries = evidence.history(of: declared, under: row.root, item: gap.items)?.entries ?? []

@@ -21,10 +21,17 @@ struct RowCatalogue: Sendable {
   private(set) var sharedRows = IdentifierSet<NameID>()
 
   let flow: RowFlow
+  /// True if some row expires or is in memory.
+  let canForget: Bool
+  /// The stream jobs whose rows go back to a checkpoint, so that a replay can take other branches.
+  let rewindingJobs: IdentifierSet<NodeID>
 
   init(_ index: GraphIndex, shared: [NameID]) {
     let graph = index.graph
     flow = RowFlow(index)
+    canForget = graph.rows.contains(where: \.canForget)
+    rewindingJobs = IdentifierSet(
+      graph.rows.compactMap(\.owner).filter { graph[$0].kind == .stream && graph[$0].state == .rewound })
     for entry in graph.expectations.oncePerValue where shared.contains(entry.field) {
       commonEffects.insert(entry.effect)
     }
@@ -121,4 +128,13 @@ extension Evidence {
     return catalogue.rows.keyedByWork.contains(step)
       || key == graph[step].row?.field && catalogue.rows.guarded.contains(step)
   }
+}
+
+extension DeclaredRow {
+  /// True if a step can find it at `initial` after a committed write.
+  var canForget: Bool { isInMemory || expires != nil }
+}
+
+extension Graph {
+  func isLastingTransition(_ step: StepID) -> Bool { self[step].isTransition && rowStorage(at: step) != .memory }
 }

@@ -8,6 +8,7 @@ public enum RowMoment: Equatable, Sendable {
   /// The work that wrote the state before this has crashed or failed, before anybody wrote the next.
   case crash(NodeID)
   case failure(NodeID)
+  case expiry
   case omission
 }
 
@@ -20,6 +21,8 @@ struct RowHistory: Sendable {
     let at: EventStep
     /// The item in which the writer was.
     var items = ItemPath.none
+    /// True if the row expired in this state.
+    var hasExpired = false
   }
 
   /// A sweep can repeat a cycle of states for long. Its beginning and its end tell all.
@@ -34,19 +37,29 @@ struct RowHistory: Sendable {
   private var hasGap = false
   /// The first commit that left a counter outside its range.
   private(set) var breach: Entry?
+  /// The first entry of each state in which the row expired before it was written again.
+  private(set) var earlierLives: [Entry] = []
 
   init(row: Int, for lineage: Lineage) { (self.row, root, items) = (row, lineage.root, lineage.items) }
 
   var last: Entry { entries[entries.count - 1] }
 
   mutating func append(_ entry: Entry, range: ClosedRange<Int32>?) {
-    // Only the last write of a transaction is ever visible.
-    if breach?.at == entry.at { breach = nil }
+    if let ended = entries.last, ended.hasExpired, !earlierLives.contains(where: { $0.state == ended.state }) {
+      earlierLives.append(ended)
+    }
+    // Only the last write of a transaction or checkpoint is ever visible, and the last of each life.
+    if breach?.at == entry.at, breach?.hasExpired == false { breach = nil }
     if breach == nil, range?.contains(entry.state.raw) == false { breach = entry }
     entries.append(entry)
     guard entries.count > Self.longest else { return }
     entries.remove(at: Self.longest / 3)
     hasGap = true
+  }
+
+  mutating func noteExpiry() {
+    entries[entries.count - 1].hasExpired = true
+    breach?.hasExpired = true
   }
 
   /// The states since the row was last in its present one; empty if it has never left that and returned.
@@ -67,6 +80,7 @@ struct RowHistory: Sendable {
       } else if (entry.at..<max(entry.at, next)).contains(work.failedAt) {
         moments.append(.failure(work.unit.node))
       }
+      if entry.hasExpired, entry.at < end { moments.append(.expiry) }
     }
     return moments
   }
@@ -112,6 +126,10 @@ struct RowHistories: Sendable {
     all[position].append(entry, range: catalogue.graph.rows[row].range)
   }
 
+  mutating func noteExpiry(of row: Int, for lineage: Lineage, _ catalogue: EffectCatalogue) {
+    if let position = positions[Self.key(row, lineage.root, lineage.items, catalogue)] { all[position].noteExpiry() }
+  }
+
   func feed(into fingerprinter: inout Fingerprinter) {
     for history in all {
       fingerprinter.feed(history.root ^ UInt64(history.row) << 58)
@@ -120,6 +138,8 @@ struct RowHistories: Sendable {
         fingerprinter.feed(numbers: Int(entry.state.raw), entry.writer?.work ?? -1, entry.writer?.step.index ?? -1)
       }
       fingerprinter.feed(history.breach?.state)
+      for life in history.earlierLives { fingerprinter.feed(life.state) }
+      if history.last.hasExpired { fingerprinter.feed(true) }
     }
   }
 }

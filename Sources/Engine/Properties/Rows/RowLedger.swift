@@ -58,16 +58,29 @@ struct RowLedger: Sendable {
     if results.insert(code).inserted { digest &+= UInt64(code).fingerprint }
   }
 
+  /// The branches that the work has taken at these steps, in the form that `forget` takes.
+  func results(of work: Int, at steps: IdentifierSet<StepID>, in graph: Graph) -> [Int] {
+    let possible = steps.elements.flatMap { step in
+      (graph[step].row?.branches ?? []).indices.map { Self.code(work, step, .branch($0)) }
+    }
+    return possible.filter { results.contains($0) }
+  }
+
+  mutating func forget(results codes: [Int]) {
+    for code in codes where results.remove(code) != nil { digest &-= UInt64(code).fingerprint }
+  }
+
   mutating func note(_ update: RowUpdate, at step: EventStep, _ catalogue: EffectCatalogue) {
+    if update.isExpiry { return histories.noteExpiry(of: update.row, for: update.lineage, catalogue) }
     guard update.age == .zero else { return }
     let entry = RowHistory.Entry(state: RowState(raw: update.state), writer: nil, at: step)
     histories.append(entry, to: update.row, for: update.lineage, catalogue)
   }
 
-  /// - Parameter rootOfWork: the trigger of a piece of work.
+  /// - Parameter isEarlierAttempt: whether the work repeats the one at this position.
   mutating func note(
     _ event: RowEvent, onDeclared row: Int, by work: Int, at step: EventStep, _ catalogue: EffectCatalogue,
-    rootOfWork: (Int) -> UInt64
+    isEarlierAttempt: (Int) -> Bool
   ) {
     if event.outcome == .wrote {
       let entry = RowHistory.Entry(
@@ -79,7 +92,7 @@ struct RowLedger: Sendable {
       let last = histories.history(of: row, for: event.unit.lineage, catalogue)?.last, let writer = last.writer,
       last.items.agrees(with: event.unit.items.positions),
       catalogue.graph[writer.step].handler == event.unit.handler, writer.step >= event.step,
-      rootOfWork(writer.work) == event.unit.root
+      isEarlierAttempt(writer.work), !catalogue.graph.rows[row].canForget || event.state == last.state.raw
     else { return }
     note(.metOwnClaim, at: event.step, by: work)
   }
@@ -106,6 +119,21 @@ struct RowLedger: Sendable {
     for lock in locks { fingerprinter.feed(~lock.work) }
     if !results.isEmpty { fingerprinter.feed(digest) }
     histories.feed(into: &fingerprinter)
+  }
+}
+
+extension WorkLedger {
+  /// True if `work` can be a further attempt at `writer`, which has the same handler and wrote the row last.
+  func mayRepeat(_ writer: Int, by work: Int, onRow row: Int) -> Bool {
+    guard works[writer].unit.root == works[work].unit.root else { return false }
+    guard let owner = catalogue.graph.rows[row].owner else { return true }
+    // Such a job loses a claim together with the attempt that made it.
+    if catalogue.rows.rewindingJobs.contains(owner) { return false }
+    if writer == work { return true }
+    // The votes of a count and the sides of a join have one trigger and one handler too.
+    let hasFailed =
+      works[writer].failedAt >= 0 || works[writer].isAborted || works[writer].calls.contains { calls[$0].hasFailed }
+    return hasFailed && !catalogue.isStream[owner.index]
   }
 }
 
@@ -162,7 +190,7 @@ extension WorkJudge {
       let states = classes.withoutRepeats.reduce(UInt64(history.row)) {
         ($0 ^ $1.fingerprint).fingerprint
       }
-      sums[history.root, default: 0] &+= states
+      sums[history.root, default: 0] &+= states &+ UInt64(history.earlierLives.count)
     }
     for record in ledger.calls {
       guard case .failed = record.outcome, case .call(let call) = catalogue.graph[record.step].verb,

@@ -64,7 +64,11 @@ private func breach(of position: Int, among roots: [UInt64], item: JudgedItem, _
   .filter { !$0.lastCycle.isEmpty && evidence.isCycling($0) }
   let cycle = cycling.count == 1 ? cycling[0].lastCycle : []
   func witness(_ term: Expectations.Term, isCondition: Bool) -> Witness? {
-    let atEnd = evidence.witness(of: term, among: roots, item: item, isCondition: isCondition)
+    var atEnd = evidence.witness(of: term, among: roots, item: item, isCondition: isCondition)
+    if atEnd == nil, isCondition || implication.isNegated, case .row(let row, let states) = term {
+      let lives = evidence.histories(of: row, under: roots[0], item: item.path).flatMap(\.earlierLives)
+      atEnd = lives.last { states.contains($0.state) }.map { ($0.writer?.work, $0.at) }
+    }
     guard case .row(let row, let states) = term, row == cycling.first?.row else { return atEnd }
     guard isCondition || implication.isNegated else {
       return cycle.allSatisfy { states.contains($0.state) } ? atEnd : nil
@@ -85,8 +89,10 @@ extension Evidence {
     ledger.rows.histories.history(of: row, for: Lineage(root: root, items: item), catalogue)
   }
 
-  /// The row of a request, or those of its items that agree with this one.
+  /// The row of a request, or those of its items that agree with this one. None for a row in memory, which does
+  /// not last.
   func histories(of row: Int, under root: UInt64, item: ItemPath = .none) -> [RowHistory] {
+    guard !graph.rows[row].isInMemory else { return [] }
     if let own = history(of: row, under: root, item: item) { return [own] }
     return ledger.rows.histories.histories(of: row, under: root, catalogue).filter {
       !graph.areSiblings($0.items.positions, item.positions)
@@ -133,7 +139,7 @@ extension Evidence {
     let steps = catalogue.rows.flow.handlers(from: [handler]).flatMap(catalogue.index.forwardSteps)
     return steps.allSatisfy { step in
       guard !graph[graph[step].handler].isVisit || graph[step].handler == handler else { return true }
-      guard graph[step].isTransition, let row = graph[step].row?.declared else {
+      guard graph.isLastingTransition(step), let row = graph[step].row?.declared else {
         guard graph[step].verb.output == nil else { return true }
         return catalogue.names[step.index].allSatisfy { !effects(named: $0, for: anomaly.root).isEmpty }
       }
@@ -155,6 +161,7 @@ extension Evidence {
 
   /// True if a timer would visit the row again, and was stopped only because the row repeats its states.
   fileprivate func isCycling(_ history: RowHistory) -> Bool {
+    guard !history.last.hasExpired else { return false }
     let flow = catalogue.rows.flow
     let timed = flow.handlers(from: graph.handlerIDs.filter { graph[$0].isFiredByTimer })
     let scans = flow.visits(of: history.row, in: history.last.state).compactMap(graph.scan)

@@ -69,7 +69,7 @@ extension Evidence {
     return isStrict || !recordsRefusal(at: test, in: record(of: work, item: item))
   }
 
-  private func isRequired(_ name: NameID) -> Bool {
+  func isRequired(_ name: NameID) -> Bool {
     graph.expectations.once.contains(name) || graph.expectations.eventually.contains(name)
   }
 
@@ -147,7 +147,7 @@ extension Evidence {
   private func recordsRefusal(at test: StepID, in work: WorkRecord) -> Bool {
     work.begun.elements.contains { step in
       let acts = graph[step].verb.isEffectOrMessage || graph[step].verb.callee != nil
-      return acts && catalogue.nestings[step.index].dropFirst().contains(test)
+      return acts && graph.rowStorage(at: step) != .memory && catalogue.nestings[step.index].dropFirst().contains(test)
         && !graph.bodies(around: step).contains(test)
     }
   }

@@ -51,6 +51,31 @@ struct ValueLedger: Sendable {
 
   mutating func note(_ facts: Facts, at place: Place) { update(place) { $0.facts.formUnion(facts) } }
 
+  @inline(never)
+  mutating func observe(
+    _ observation: WorkObservation, _ catalogue: EffectCatalogue, place: (WorkUnit, StepID) -> Place
+  ) {
+    switch observation {
+    case .began(let unit, let at): note(.began, at: place(unit, at))
+    case .ended(let unit, let at): note(.ended, at: place(unit, at))
+    case .effect(let effect): note(.acted, at: place(effect.unit, effect.step))
+    case .called(let unit, let at, _, _): note(.acted, at: place(unit, at))
+    case .deduplicated(let unit, let at): note(.recognised, at: place(unit, at))
+    case .outdated(let unit, let at): note(.outdated, at: place(unit, at))
+    case .row(let event) where event.outcome == .wrote: note(.acted, at: place(event.unit, event.step))
+    case .row(let event) where event.outcome == .refused && catalogue.stepFacts[event.step.index].handlesRefusal:
+      note(.outdated, at: place(event.unit, event.step))
+    case .arrived, .attached, .accepted, .performed, .replayed, .finished, .checkpointed, .failed, .strandFailed,
+      .aborted,
+      .retrying, .waiting, .timedOut, .signalled, .signalTaken, .due, .missed, .suspended, .checkpointStored,
+      .outputAborted, .stored, .storedAgain, .passedOver, .client, .compensating, .rewound, .read, .answered,
+      .callFailed,
+      .replied, .replyIgnored, .delivered, .leaseExpired, .acknowledged, .parked, .dropped, .expired, .started, .row,
+      .rowUpdated, .lock, .recovery, .chose, .control, .secondStart:
+      break
+    }
+  }
+
   mutating func noteDecision(_ option: Int, turn: Int, at place: Place, in graph: Graph) {
     update(place) {
       $0.option = option
@@ -76,11 +101,14 @@ struct ValueLedger: Sendable {
     row.feed(catalogue.value(of: access.field, for: event.unit.lineage))
     let own = Lineage(root: event.unit.root, items: place.items)
     var other = writers[row.value].flatMap { $0.last == own ? $0.other : $0.last }
-    if event.outcome == .wrote {
+    if event.outcome == .wrote || event.outcome == .staged {
       let former = writers.updateValue((own, other), forKey: row.value)
       digest = digest &+ Self.hash(row, own, other) &- Self.hash(row, former?.last, former?.other)
     } else if event.outcome == .found || event.outcome == .missing || event.outcome == .refused {
       let isChanged = RowState(raw: event.state) != access.declared.map { graph.rows[$0].initial } ?? .missing
+      // The write may have expired, or been rewound.
+      let canReset = access.declared.map { graph.rows[$0].canForget || graph.storage(ofRow: $0) == .job } ?? false
+      if canReset, !isChanged { return }
       // No commit explains the state, so a sibling has written it in their common transaction.
       if writers[row.value] == nil, isChanged, own.items != .none { other = Lineage(root: own.root) }
       if other != nil { update(place) { $0.writer = other } }

@@ -91,7 +91,7 @@ public struct Anomaly: Equatable, Sendable {
   /// OVERLOAD, and an anomaly of a declared row: the expectation that it breaks.
   public var expectation: Expectation?
   public var reason: AnomalyReason
-  /// ORPHAN: the callee, or the signal.
+  /// ORPHAN: the callee, or the signal. With `forgottenRow`: the effect that is missing.
   public var other: AnomalySubject?
   /// PARTIAL, SAGA and DIVERGE of a group: the effects that stand.
   public var standing: [NameID] = []
@@ -103,6 +103,8 @@ public struct Anomaly: Equatable, Sendable {
   public var waits = WaitChain()
   /// Of a declared row: how it came to its state. For an implication, of its first row.
   public var history: [RowMoment] = []
+  /// LOST: the row that lost a write, as a position in `Graph.rows`.
+  public var forgottenRow: Int?
 
   public init(
     code: AnomalyCode, subject: AnomalySubject, key: UInt64, count: Int, step: Int, unit: WorkUnit?,

@@ -17,6 +17,8 @@ public enum AnomalyReason: String, CaseIterable, Codable, Sendable {
   // The reasons for LOST (lost work).
   /// The record was acknowledged, dropped, deleted or lost from its log before the work was done.
   case recordGone
+  /// The reader's `on_error` acknowledged the record after it, or an earlier one of its poll, had failed.
+  case recordSkipped
   case outputLost
   /// A message with `await: false` never reached its channel.
   case unconfirmed
@@ -38,17 +40,23 @@ public enum AnomalyReason: String, CaseIterable, Codable, Sendable {
   case skipped
   /// The work is over without an effect that was on its path, as after a retry that found its own claim.
   case omitted
+  /// The work would have had the effect if a row had not expired.
+  case rowExpired
+  /// The same for a row in memory, which a crash has reset or another instance holds.
+  case rowNotInMemory
   /// A call or a branch failed before an effect that `eventually` requires, and the work finished without an error.
   case swallowed
   /// Accepted work is not done after an outage that `rides_out` covers. Its result decides the code.
   case notRiddenOut
 
-  // A channel still holds an unprocessed record. This case and the next eight are reasons for a STUCK anomaly.
+  // A channel still holds an unprocessed record. This case and the next nine are reasons for a STUCK anomaly.
   case recordKept
   /// The work is done, but its record keeps being redelivered.
   case notAcknowledged
   /// The work never finished, and a journal, the workflow engine or a durable timer still holds its trigger.
   case triggerKept
+  /// The run was open when its node crashed, and `on_restart` abandons it.
+  case notResumed
   case waiting
   case endless
   /// A `serial` lock whose lease never expires was not released.

@@ -274,6 +274,7 @@ extension WorkObservation {
       .expired(let record):
       record.root
     case .signalled(let signal): signal.root
+    case .client(let event): event.root
     case .started(_, let root): root
     case .due(let timer), .missed(let timer): timer.root
     case .recovery(.redriven(let record)): record.root

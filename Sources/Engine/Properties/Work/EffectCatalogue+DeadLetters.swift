@@ -25,6 +25,8 @@ extension EffectCatalogue {
       }
       next += 1
     }
-    return handlers.flatMap(index.steps(of:)).filter { graph[$0].row?.declared != nil }
+    return handlers.flatMap(index.steps(of:)).filter {
+      graph[$0].row?.declared != nil && graph.rowStorage(at: $0) != .memory
+    }
   }
 }

@@ -156,7 +156,9 @@ package final class EffectCatalogue: @unchecked Sendable {
       index[$0].role == .fallback && graph[$0].verb.output.map(isOperatorQueue) == true
     }
     expectations = Expectation.all(in: self)
-    needsDetails = !endlessSteps.isEmpty || values.hasItems || hasControlEvents || !terms.sides.isEmpty
+    needsDetails =
+      !endlessSteps.isEmpty || values.hasItems || hasControlEvents || !terms.sides.isEmpty || rows.canForget
+      || !rows.rewindingJobs.isEmpty
   }
 
   // MARK: Queries
@@ -178,7 +180,10 @@ package final class EffectCatalogue: @unchecked Sendable {
 
   /// Who consumes the channel. Nobody, for the durable-execution engine: it may even lie beyond the graph's channels.
   func consumers(of record: StoredRecord) -> [HandlerID] {
-    record.channel.index < graph.channels.count ? index.consumers(of: record.channel) : []
+    guard record.channel.index < graph.channels.count else { return [] }
+    let all = index.consumers(of: record.channel)
+    return record.isUncommitted
+      ? all.filter { graph.reader($0, of: record.channel).isolation == .readUncommitted } : all
   }
 
   /// Who has to work on a record: of a topic every consumer; of a queue the one that had it last, or the first where
@@ -294,7 +299,7 @@ package final class EffectCatalogue: @unchecked Sendable {
     let forward = graph.handlerIDs.map(index.forwardSteps)
     for (handler, steps) in zip(graph.handlerIDs, forward) {
       let effects = steps.filter { graph[$0].effect != nil || graph[$0].verb.output != nil }
-      let acts = steps.contains { graph[$0].verb.callee != nil || graph[$0].isTransition }
+      let acts = steps.contains { graph[$0].verb.callee != nil || graph.isLastingTransition($0) }
       effectSteps.append(effects)
       bearsWork.append(isSingleEffect(handler) || !effects.isEmpty || acts)
     }

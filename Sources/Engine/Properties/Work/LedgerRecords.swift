@@ -54,6 +54,8 @@ struct WorkRecord: Sendable {
     var control = ControlRecord()
     /// The runs of a durable node that finished after the first.
     var furtherFinishes = 0
+    /// Its node has restarted, and does not resume it.
+    var isAbandoned = false
     /// Attempts beyond the first at steps of the latest attempt.
     var retries: [(step: StepID, count: Int)] = []
     /// Steps whose receiver recognised the key: the effect stands, though this work may not have applied it.
@@ -109,6 +111,12 @@ struct WorkRecord: Sendable {
       rare.control.displacedAt = step
       rare.control.joinedRoot = nil
     }
+  }
+
+  mutating func noteAbandonment(at step: EventStep) {
+    // The crash may have come between the journal entry and its confirmation.
+    if acceptedAt < 0 { acceptedAt = step }
+    rare.isAbandoned = true
   }
 
   mutating func noteRetry(of step: StepID, count: Int) {
@@ -282,6 +290,8 @@ struct StoredRecord: Sendable {
     @Narrow var droppedAt: EventStep = never
     /// It was dropped because the consumer began to read at a later record.
     var isPassedOver = false
+    /// The reader's `on_error` has skipped its last delivery.
+    var isSkipped = false
     /// A delivery was not acknowledged in time.
     var hasLapsed = false
 
@@ -298,6 +308,8 @@ struct StoredRecord: Sendable {
   var consumers: [Consumer] = []
   /// Deleted after its retention.
   @Narrow var expiredAt: EventStep = never
+  /// True for the output of a transaction that is open or was aborted.
+  var isUncommitted = false
 }
 
 /// A signal or reply at the node that it is for.
@@ -322,4 +334,33 @@ struct RootRecord: Sendable {
   @NarrowPosition var work: Int?
   /// Positions in `WorkLedger.effects`, each once.
   var effects: [Int] = []
+}
+
+extension Deque {
+  /// Unlike `filter`, it copies only the elements that fit: a record is large.
+  @inline(__always)
+  func copies(where fits: (Element) -> Bool) -> [Element] {
+    var found: [Element] = []
+    for index in indices where fits(self[index]) { found.append(self[index]) }
+    return found
+  }
+}
+
+extension WorkRecord {
+  @inline(__always)
+  mutating func see(at step: EventStep, _ change: (inout WorkRecord) -> Void) {
+    lastSeenAt = step
+    change(&self)
+  }
+
+  /// Remembers the latest event that did an undo step.
+  @inline(never)
+  mutating func noteUndone(_ step: StepID, in unit: WorkUnit, step at: EventStep) {
+    let (strand, items) = (unit.strand, unit.items.positions)
+    if let known = rare.undone.firstIndex(where: { $0.step == step && $0.strand == strand && $0.items == items }) {
+      rare.undone[known].at = at
+    } else {
+      rare.undone.append((step, strand, items, at))
+    }
+  }
 }

@@ -34,6 +34,7 @@ private func lostRecords(_ evidence: Evidence) -> [Anomaly] {
       var anomaly = Anomaly(.lost, of: record, at: consumer, work, step: done >= 0 ? done : record.seenAt)
       anomaly.isOffsetLost =
         seen?.isPassedOver == true && evidence.graph.reader(consumer, of: record.channel).resume == .start
+      if seen?.isSkipped == true { anomaly.reason = .recordSkipped }
       anomalies.append(anomaly)
     }
   }

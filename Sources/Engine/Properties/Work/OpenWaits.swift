@@ -109,7 +109,7 @@ extension EffectCatalogue {
     case .arrived, .attached, .accepted, .began, .ended, .replayed, .chose, .checkpointed, .rewound, .compensating,
       .timedOut, .signalled, .effect, .deduplicated, .outdated, .read, .replied, .replyIgnored, .stored, .delivered,
       .leaseExpired, .acknowledged, .parked, .dropped, .expired, .started, .due, .missed, .suspended, .checkpointStored,
-      .outputAborted, .storedAgain, .passedOver, .row, .rowUpdated, .lock, .recovery, .control, .secondStart:
+      .outputAborted, .storedAgain, .passedOver, .client, .row, .rowUpdated, .lock, .recovery, .control, .secondStart:
       return nil
     }
   }

@@ -42,7 +42,8 @@ private func stuckRuns(_ evidence: Evidence) -> [Anomaly] {
   evidence.unfinished.compactMap { work in
     guard evidence.isUnfinishedRun(work), work.suspendedAt < 0, !evidence.facts.missing.contains(work.unit.trigger)
     else { return nil }
-    return Anomaly(.stuck, in: work.unit, step: work.lastSeenAt)
+    return Anomaly(.stuck, in: work.unit, step: work.lastSeenAt).because(
+      work.rare.isAbandoned ? .notResumed : .triggerKept)
   }
 }
 

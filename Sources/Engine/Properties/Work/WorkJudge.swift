@@ -106,7 +106,7 @@ public struct WorkJudge: Sendable {
     anomalies += brokenMoments(evidence) + forbiddenEffects(evidence)
     if settled {
       anomalies += lostWork(evidence, failures: outcome.failures)
-      anomalies += orphanedCallers(evidence) + confusedValues(evidence)
+      anomalies += orphanedCallers(evidence) + confusedValues(evidence) + forgottenWrites(evidence)
       anomalies += outcome.halfDone + outcome.sagas + outcome.conflicts
       anomalies += stuckWork(evidence) + abandonedLocks(evidence)
       let waits = waits ?? WaitGraph(evidence.waiters, catalogue: catalogue)

@@ -39,6 +39,8 @@ extension WorkLedger: Fingerprintable {
     fingerprinter.feed(lookUps)
     rows.feed(into: &fingerprinter)
     terms.feed(into: &fingerprinter)
+    if shadows.digest != 0 { fingerprinter.feed(shadows.digest) }
+    uncommitted.feed(into: &fingerprinter)
     if values.digest != 0 { fingerprinter.feed(values.digest) }
   }
 }
@@ -170,6 +172,7 @@ extension StoredRecord {
     fingerprinter.feed(path)
     fingerprinter.feed(consumers.count)
     if expiredAt >= 0 { fingerprinter.feed(true) }
+    if isUncommitted { fingerprinter.feed(2 as UInt64) }
     for consumer in consumers {
       fingerprinter.feed(consumer.node)
       fingerprinter.feed(consumer.acknowledgedAt >= 0)

@@ -19,6 +19,8 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
   @Boxed private(set) var rows: RowLedger
   @Boxed(sharing: ValueLedger.empty) private(set) var values: ValueLedger
   @Boxed(sharing: TermLedger.empty) private(set) var terms: TermLedger
+  @Boxed(sharing: ShadowRows.empty) private(set) var shadows: ShadowRows
+  @Boxed(sharing: UncommittedPaths.empty) private(set) var uncommitted: UncommittedPaths
 
   /// Every application of every effect, as a sum of fingerprints: the order in which independent effects came decides
   /// nothing, and each application counts.
@@ -70,6 +72,8 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
     _rows = other._rows
     _values = other._values
     _terms = other._terms
+    _shadows = other._shadows
+    _uncommitted = other._uncommitted
     applied = other.applied
     deepest = other.deepest
     (lastSeenAt, unreplied, hasTakenUnknownSignal) = (other.lastSeenAt, other.unreplied, other.hasTakenUnknownSignal)
@@ -116,8 +120,10 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
     if !freshness.isEmpty { noteFreshness(observation, step: step, at: instant) }
     fold(observation, step: step)
     if !catalogue.endlessSteps.isEmpty { noteWaits(observation, on: machine) }
-    if catalogue.values.hasItems { noteItem(observation) }
+    if catalogue.values.hasItems { values.observe(observation, catalogue, place: place) }
     if catalogue.hasControlEvents { noteProgress(observation) }
+    if catalogue.rows.canForget { shadows.observe(observation, catalogue, position: workRecord(of:)) }
+    if !catalogue.rows.rewindingJobs.isEmpty { noteAttemptInJob(observation) }
     if !catalogue.terms.sides.isEmpty { terms.observe(observation, at: step, catalogue, position: position(of:)) }
   }
 
@@ -180,7 +186,9 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
     case .replied(let unit, let reason):
       if reason == nil { noteSuccessfulReply(of: unit, step: step) }
     case .replyIgnored(_, let request): noteIgnoredReply(request, step: step)
-    case .stored(let trigger), .delivered(let trigger, _): noteConsumer(of: trigger, step: step) { _ in }
+    case .stored(let trigger): noteStored(trigger, step: step)
+    case .delivered(let trigger, _): noteConsumer(of: trigger, step: step) { $0.isSkipped = false }
+    case .client(let event): noteClient(event, step: step)
     case .leaseExpired(let trigger): noteConsumer(of: trigger, step: step) { $0.hasLapsed = true }
     case .acknowledged(let trigger): noteConsumer(of: trigger, step: step) { $0.acknowledgedAt = step }
     case .parked(let trigger): noteConsumer(of: trigger, step: step) { $0.parkedAt = step }
@@ -230,6 +238,8 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
 
   /// An instance of a node has lost its memory. What a journal holds of its work goes on.
   func noteLostMemory(of node: NodeID, on machine: MachineID?, step: EventStep) {
+    if catalogue.rows.canForget { shadows.noteLostMemory(of: node, in: catalogue.graph) }
+    if catalogue.rows.rewindingJobs.contains(node) { uncommitted.rewind(node) }
     for index in works.indices where works[index].unit.node == node {
       if works[index].isInHand, works[index].acceptedAt < 0 { works[index].interruptedAt = step }
       if !works[index].rare.waits.entries.isEmpty { works[index].rare.waits.forget(machine: machine) }
@@ -397,6 +407,8 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
   @inline(never)
   private func noteRow(_ event: RowEvent, step: EventStep) {
     let (work, access) = (workRecord(of: event.unit), catalogue.stepFacts[event.step.index])
+    // A lost update in memory matters only through the effects that follow from it.
+    if event.outcome == .stale, catalogue.graph.rowStorage(at: event.step) == .memory { return }
     rows.note(event, by: work, at: step)
     if catalogue.values.canConfuseValues { values.note(event, at: place(event.unit, event.step), catalogue) }
     if access.branchesOnRow, event.outcome == .found || event.outcome == .missing,
@@ -406,11 +418,31 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
       if catalogue.values.hasItems { values.noteBranch(branch, at: place(event.unit, event.step)) }
     }
     if let row = catalogue.graph[event.step].row?.declared {
-      rows.note(event, onDeclared: row, by: work, at: step, catalogue) { [works] in works[$0].unit.root }
+      rows.note(event, onDeclared: row, by: work, at: step, catalogue) {
+        mayRepeat($0, by: work, onRow: row)
+      }
     }
     // Without `else` the attempt fails, and the write is still owed.
     guard event.outcome == .refused, access.handlesRefusal else { return }
     note(event.unit, step) { if !$0.rare.outdated.contains(event.step) { $0.rare.outdated.append(event.step) } }
+  }
+
+  /// A rewound attempt is forgotten only when the next one begins: until then it explains why the work is unfinished.
+  @inline(never)
+  private func noteAttemptInJob(_ observation: WorkObservation) {
+    if case .rewound(let node) = observation {
+      uncommitted.rewind(node)
+    } else if case .checkpointed(let unit, _) = observation {
+      uncommitted.commit(workRecord(of: unit))
+    } else if case .arrived(let unit, _) = observation, catalogue.rows.rewindingJobs.contains(unit.node) {
+      let work = workRecord(of: unit)
+      let present = UncommittedPaths.Path(
+        of: works[work], results: rows.results(of: work, at: works[work].begun, in: catalogue.graph))
+      guard let committed = uncommitted.beginAttempt(of: work, in: unit.node, after: present) else { return }
+      let lasting = works[work].effects.map { effects[$0].step } + works[work].calls.map { calls[$0].step }
+      committed.restore(&works[work], keeping: lasting.flatMap { catalogue.nestings[$0.index] })
+      rows.forget(results: present.results.filter { !committed.results.contains($0) })
+    }
   }
 
   // MARK: Decisions and blocks
@@ -509,28 +541,6 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
     ValueLedger.Place(work: workRecord(of: unit), step: step, items: unit.items.positions)
   }
 
-  @inline(never)
-  private func noteItem(_ observation: WorkObservation) {
-    switch observation {
-    case .began(let unit, let at): values.note(.began, at: place(unit, at))
-    case .ended(let unit, let at): values.note(.ended, at: place(unit, at))
-    case .effect(let effect): values.note(.acted, at: place(effect.unit, effect.step))
-    case .called(let unit, let at, _, _): values.note(.acted, at: place(unit, at))
-    case .deduplicated(let unit, let at): values.note(.recognised, at: place(unit, at))
-    case .outdated(let unit, let at): values.note(.outdated, at: place(unit, at))
-    case .row(let event) where event.outcome == .wrote: values.note(.acted, at: place(event.unit, event.step))
-    case .row(let event) where event.outcome == .refused && catalogue.stepFacts[event.step.index].handlesRefusal:
-      values.note(.outdated, at: place(event.unit, event.step))
-    case .arrived, .attached, .accepted, .performed, .replayed, .finished, .checkpointed, .failed, .strandFailed,
-      .aborted,
-      .retrying, .waiting, .timedOut, .signalled, .signalTaken, .due, .missed, .suspended, .checkpointStored,
-      .outputAborted, .stored, .storedAgain, .passedOver, .compensating, .rewound, .read, .answered, .callFailed,
-      .replied, .replyIgnored, .delivered, .leaseExpired, .acknowledged, .parked, .dropped, .expired, .started, .row,
-      .rowUpdated, .lock, .recovery, .chose, .control, .secondStart:
-      break
-    }
-  }
-
   // MARK: Tables
 
   @inline(never)
@@ -560,7 +570,7 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
       }
     case .attached, .accepted, .began, .performed, .ended, .replayed, .chose, .finished, .failed, .strandFailed,
       .aborted, .retrying, .waiting, .timedOut, .signalled, .signalTaken, .due, .missed, .suspended, .checkpointStored,
-      .outputAborted, .storedAgain, .passedOver, .compensating, .deduplicated,
+      .outputAborted, .storedAgain, .passedOver, .client, .compensating, .deduplicated,
       .outdated, .rewound, .called, .answered, .callFailed, .replied, .replyIgnored, .delivered, .leaseExpired,
       .acknowledged, .parked, .dropped, .expired, .started, .row, .rowUpdated, .lock, .recovery, .control, .secondStart:
       break
@@ -712,6 +722,28 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
     return stored.count - 1
   }
 
+  private func noteStored(_ trigger: StoredTrigger, step: EventStep) {
+    let index = record(of: trigger, step: step)
+    if stored[index].isUncommitted {
+      stored[index].isUncommitted = false
+      stored[index].origin = origins[trigger.message]
+    }
+    if trigger.consumer != nil { noteConsumer(of: trigger, step: step) { _ in } }
+  }
+
+  @inline(never)
+  private func noteClient(_ event: ClientEvent, step: EventStep) {
+    switch event {
+    case .skipped(let trigger), .skippedUnprocessed(let trigger):
+      noteConsumer(of: trigger, step: step) { $0.isSkipped = true }
+    case .requeued: break
+    case .storedUncommitted(let trigger):
+      let next = stored.count
+      if record(of: trigger, step: step) == next { stored[next].isUncommitted = true }
+    case .abandoned(let unit): note(unit, step) { $0.noteAbandonment(at: step) }
+    }
+  }
+
   private func noteConsumer(
     of trigger: StoredTrigger, step: EventStep, _ change: (inout StoredRecord.Consumer) -> Void
   ) {
@@ -757,34 +789,5 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
     let index = rootIndex.value(for: root, default: roots.count)
     if index == roots.count { roots.append(RootRecord(root: root)) }
     return index
-  }
-}
-
-extension Deque {
-  /// Unlike `filter`, it copies only the elements that fit: a record is large.
-  @inline(__always)
-  fileprivate func copies(where fits: (Element) -> Bool) -> [Element] {
-    var found: [Element] = []
-    for index in indices where fits(self[index]) { found.append(self[index]) }
-    return found
-  }
-}
-
-extension WorkRecord {
-  @inline(__always)
-  fileprivate mutating func see(at step: EventStep, _ change: (inout WorkRecord) -> Void) {
-    lastSeenAt = step
-    change(&self)
-  }
-
-  /// Remembers the latest event that did an undo step.
-  @inline(never)
-  mutating func noteUndone(_ step: StepID, in unit: WorkUnit, step at: EventStep) {
-    let (strand, items) = (unit.strand, unit.items.positions)
-    if let known = rare.undone.firstIndex(where: { $0.step == step && $0.strand == strand && $0.items == items }) {
-      rare.undone[known].at = at
-    } else {
-      rare.undone.append((step, strand, items, at))
-    }
   }
 }

@@ -23,7 +23,9 @@ extension Diagnosis {
     let resends = lead(.dedupWindow, on: channels(.storedAgain), if: shows(.dup))
     let repeats = suspects.contains { graph[$0].work == .idempotent } ? resends + keys : keys + resends
     let groups = [
-      slips, prefersKeys ? [] : lockLeases, rows, prefersKeys ? [] : leases, nodeSettings, channelSettings, ordering,
+      slips, clientSettings, storage, prefersKeys ? [] : lockLeases, rows, prefersKeys ? [] : leases, nodeSettings,
+      channelSettings,
+      ordering,
       repeats,
       prefersKeys ? lockLeases + leases : [], calls, workControls,
     ]
@@ -44,6 +46,13 @@ extension Diagnosis {
       + lead(.busy, .earlySignals, at: nodes(.began), if: lacksWork) + lead(.precondition, if: shows(.state))
   }
 
+  private var clientSettings: [Lead] {
+    let all = Array(graph.channelIDs)
+    let hasDeploy = faults.contains { $0.kind.keyword == .deploy }
+    return lead(.retryInPlace, on: all, if: count(of: .failed) > 0) + lead(.readCommitted, on: all)
+      + lead(.requeue, on: all, if: hasDeploy) + lead(.resume, at: nodes(.crashed))
+  }
+
   private var lockLeases: [Lead] {
     let abandoned = shows(.stuck) ? nodes(.locked).filter { graph[$0].lockLease == .forever } : []
     return lead(.lockLease, at: abandoned + nodes(.lockExpired).filter { !nodes(.crashed).contains($0) })
@@ -51,6 +60,14 @@ extension Diagnosis {
 
   private var leases: [Lead] {
     lead(.lease, on: channels(.leaseExpired) + graph.channelIDs.filter { shows(.stuck) && graph[$0].lease == .forever })
+      + lead(.batch, on: channels(.leaseExpired))
+  }
+
+  /// A row that has forgotten, or counted twice, often does its harm in another node.
+  private var storage: [Lead] {
+    let users = index.nodes(of: graph.stepIDs.filter { graph[$0].row?.declared != nil })
+    return lead(.exactlyOnce, at: users, if: shows(.state, .dup, .stuck, .diverge))
+      + lead(.expiry, .storedRow, at: users)
   }
 
   private var rows: [Lead] {

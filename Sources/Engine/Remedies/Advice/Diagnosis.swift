@@ -42,7 +42,7 @@ struct Diagnosis {
   var unsweptRow: Advice.Obstacle? {
     anomalies.lazy.compactMap { anomaly -> Advice.Obstacle? in
       guard anomaly.reason == .rowStuck, case .row(let row, let state) = anomaly.subject,
-        RowFlow(index).visits(of: row, in: state).isEmpty
+        graph.rows[row].owner == nil, RowFlow(index).visits(of: row, in: state).isEmpty
       else { return nil }
       return .noSweep(row: graph[graph.rows[row].name], state: graph.rows[row].name(of: state))
     }.first

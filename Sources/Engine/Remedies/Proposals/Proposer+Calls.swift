@@ -14,7 +14,7 @@ extension Proposer {
 
   var confirmations: [Proposal] {
     (steps.filter { graph[$0].verb.isUnconfirmed } + unawaitedCalls.filter(isAnsweredInTime)).map {
-      [Change(.confirmation, subject(of: $0), [.remove(graph.part($0), "await")])]
+      [confirmation(of: $0)]
     }
   }
 

@@ -7,6 +7,7 @@ import LabEngine
 import Primitives
 import ProgressGraph
 import Results
+import Text
 
 /// Remedies for channels and their consumers.
 extension Proposer {
@@ -23,7 +24,11 @@ extension Proposer {
     let (id, node) = (reading.reader.channel, graph[reading.handler].node)
     let policy = [.block, .drop].contains(reading.node.poisonPolicy) ? ["park"] : []
     let counts = reading.channel.counts == .crashes ? [set("counts", "all", on: id, .deadLetters)] : []
-    let parking = reading.reader.deadLetters == nil ? [set("dlq", "true", on: id, .deadLetters)] : []
+    var queue = set("dlq", "true", on: id, .deadLetters)
+    queue.assumption = reading.channel.deadLetterCode(for: reading.node).map {
+      "`\(clipped(reading.node.name))` parks a record that keeps failing: \($0)"
+    }
+    let parking = reading.reader.deadLetters == nil ? [queue] : []
     return parking + counts + policy.map { set("skip_poison", .string($0), on: node, .deadLetters) }
       + (reading.channel.redrive == nil ? [owner(of: id)] : [])
   }
@@ -95,7 +100,7 @@ extension Proposer {
     if run?.channels(.passedOver).contains(reader.channel) == true {
       changes.append(setShared("start", "earliest", for: reading, .reader))
     }
-    if reader.batch > 1, reader.partial != .record, run?.nodes(.failed).contains(node) != false {
+    if reader.batch > 1, reader.partial != .record, !reader.polls, run?.nodes(.failed).contains(node) != false {
       changes.append(set("partial", "record", on: reading, .reader))
     }
     if reader.commit != .record, run?.nodes(.crashed).contains(node) == true {

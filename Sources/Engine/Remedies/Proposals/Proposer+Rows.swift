@@ -20,7 +20,7 @@ extension Proposer {
 
   /// Proposals to make the transactions of racing nodes serializable, with retries for the callers that this fails.
   var isolations: [Proposal] {
-    let writes = nodes.flatMap(dependentWrites)
+    let writes = nodes.flatMap(dependentWrites).filter { !graph.usesRowInNode($0) }
     let open = writes.compactMap { index[$0].transaction }.withoutRepeats.filter {
       graph[$0].isolation != .serializable
     }
@@ -100,7 +100,9 @@ extension Proposer {
   }
 
   private func dependentWrites(of node: NodeID) -> [StepID] {
-    graph[node].handlers.flatMap(index.steps).filter { graph[$0].writesRow && !reads(before: $0).isEmpty }
+    // A stream job works on each row in sequence.
+    guard graph[node].kind != .stream else { return [] }
+    return graph[node].handlers.flatMap(index.steps).filter { graph[$0].writesRow && !reads(before: $0).isEmpty }
   }
 
   private func reads(before write: StepID) -> [StepID] {

@@ -64,7 +64,8 @@ extension Proposer {
         graph.expectations.ends.contains(where: { $0.row == position && !$0.states.contains(claimed) })
       else { return nil }
       let (row, name) = (graph.rows[position], graph[graph.rows[position].name])
-      guard index.node(named: "\(name)-sweeper") == nil else { return nil }
+      // No other node can scan a row with `in`.
+      guard row.owner == nil, index.node(named: "\(name)-sweeper") == nil else { return nil }
       let state = YamlValue.list([row.value(of: claimed)])
       let release: YamlValue = [
         "write": .string(name), "from": state, "to": row.value(of: earlier), "else": .list([["stop": "moved on"]]),

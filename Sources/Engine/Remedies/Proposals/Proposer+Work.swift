@@ -39,6 +39,7 @@ extension Proposer {
   private func fitsTransaction(_ id: StepID) -> Bool {
     let step = graph[id]
     if step.isPlainBlock { return graph.inliningPlainBlocks([id]).allSatisfy(fitsTransaction) }
+    if step.writesRow, graph.rowStorage(at: id) == .journal { return false }
     guard step.verb.fitsTransaction, !step.isScan, !step.verb.isUnconfirmed else { return false }
     return graph.blocks(of: id).allSatisfy { $0.kind == .alternative && $0.steps.allSatisfy(fitsTransaction) }
   }

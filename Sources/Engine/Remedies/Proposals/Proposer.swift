@@ -71,7 +71,7 @@ final class Proposer: ChangeSource {
       case .providerKeys: providerKeys
       case .idempotent: work(.idempotent, kind)
       case .transactional: work(.transactional, kind)
-      case .durable: work(.durable, kind)
+      case .durable: resumptions + work(.durable, kind)
       case .transaction: transactions
       case .retry: run.map(retries(after:)) ?? retries
       case .fewerRetries: run.map { [failingFast(after: $0)] } ?? fewerRetries
@@ -98,12 +98,20 @@ final class Proposer: ChangeSource {
       case .reorder: reorderings
       case .log: logs
       case .reader: readers.flatMap(settings(of:)).map { [$0] }
+      case .batch: smallerBatches
+      case .retryInPlace: retriesInPlace
+      case .readCommitted: committedReads
+      case .requeue: requeues
+      case .resume: resumptions
       case .guarantee: guarantees
       case .freshness: freshness
       case .contract: channels.map(contract)
       case .instances: nodes.map { [set("instances", "2", on: $0, kind)] }
       case .conditionalWrite: conditionalWrites
       case .rowField: finerRows
+      case .expiry: longerExpiries
+      case .storedRow: storedRows
+      case .exactlyOnce: exactlyOnceChains
       case .lock: locks
       case .isolation: isolations
       case .transition: transitions
@@ -137,7 +145,7 @@ final class Proposer: ChangeSource {
     index.handlers(below: reversedFlow.reached(from: [graph[step].handler.index]), in: flow)
   }
 
-  func isWrite(_ step: StepID) -> Bool { if case .write = graph[step].verb { true } else { false } }
+  func isWrite(_ step: StepID) -> Bool { graph.isStoredWrite(step) }
 }
 
 /// A source of candidate edits for a design.

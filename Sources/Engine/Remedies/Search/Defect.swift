@@ -188,6 +188,8 @@ struct AcceptanceCriteria: Sendable {
   }
 
   private static func finding(_ problem: Problem) -> Defect? {
+    // Candidates are not run with the defaults of clients, so each would seem to end that warning.
+    guard problem.diagnostic?.code != RuleBook.clientDefaultCode else { return nil }
     // Ignore warnings about unused `allow` entries (removed later) and outdated saved runs (any edit causes those).
     guard let found = problem.diagnostic, !problem.isWaived, found.code != RuleBook.unusedWaiverCode,
       !problem.isAboutFile || found.severity == .warning && found.code != Lab.staleRunCode

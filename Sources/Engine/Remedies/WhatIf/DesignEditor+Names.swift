@@ -22,7 +22,7 @@ extension DesignEditor {
     }
     if let name = node.map({ graph[$0].name }) {
       choices.insert(
-        renaming("node", name) { $0.isKey ? $0.path == ["nodes", name] : $0.isInNodes(under: "call") }, at: 0)
+        renaming("node", name) { $0.isKey ? $0.path == ["nodes", name] : $0.refersToNode }, at: 0)
     }
     if let id = channel, graph[id].parksFor == nil || graph[id].isDeclared {
       let isTable = graph[id].kind == .table
@@ -67,8 +67,8 @@ extension DesignEditor {
     if let id = node {
       let name = graph[id].name
       let calls = graph.stepIDs.filter { callee(of: $0) == name && owner(of: $0) != name }
-      let whole = Choice("the node \(name)", detail: "with its steps, and the calls to it") {
-        removing("delete \(name)", removals(of: calls) + [.remove(["nodes", name])])
+      let whole = Choice("the node \(name)", detail: "with its steps and rows, and the calls to it") {
+        removing("delete \(name)", removals(of: calls) + [.remove(["nodes", name])] + rowRemovals(in: id))
       }
       choices.insert(whole, at: 0)
     }
@@ -87,6 +87,12 @@ extension DesignEditor {
       }
     }
     return .menu("Delete", choices)
+  }
+
+  private func rowRemovals(in node: NodeID) -> [Operation] {
+    let own = graph.rows(in: node)
+    if !own.isEmpty, own.count == graph.rows.count { return [.remove(["rows"])] }
+    return own.map { .remove(["rows", graph[graph.rows[$0].name]]) }
   }
 
   /// The last in the text first, because a removal shifts the elements after it.
@@ -141,6 +147,8 @@ extension YamlText.Spot {
   fileprivate func isInNodes(under keys: String...) -> Bool {
     path.first == "nodes" && keys.contains { $0 == path.last }
   }
+
+  fileprivate var refersToNode: Bool { isInNodes(under: "call") || path.first == "rows" && path.last == "in" }
 
   fileprivate func namesChannel(isTable: Bool) -> Bool {
     let key = path.dropFirst(2).first

@@ -111,7 +111,51 @@ extension DesignEditor {
     }
     choices.append(Choice("a key of a step ...", detail: "such as on_error: ignore") { .menu("Which step?", settings) })
     choices.append(Choice("move a step up ...") { .menu("Move which step up?", steps.compactMap(move)) })
-    return .menu("Options", choices)
+    return .menu("Options", choices + readerOptions + rowOptions)
+  }
+
+  /// For each channel that the node reads, or each node that reads the channel.
+  private var readerOptions: [Choice] {
+    graph.channelIDs.flatMap { source in
+      index.consumingNodes(of: source).filter { $0 == node || source == channel }.map { consumer in
+        let part = Change.Part.reader(node: graph[consumer].name, channel: graph[source].name)
+        let name = "\(graph[source].name) -> \(graph[consumer].name)"
+        return Choice("how \(graph[consumer].name) reads \(graph[source].name) ...", detail: "such as on_error: skip") {
+          keyMenu(KeyIndex.keysOfReader, of: part, name)
+        }
+      }
+    }
+  }
+
+  private var rowOptions: [Choice] {
+    let rows = steps.compactMap { graph[$0].row?.declared } + (node.map { graph.rows(in: $0) } ?? [])
+    return rows.withoutRepeats.map { row in
+      let name = graph[graph.rows[row].name]
+      return Choice("a key of the row \(name) ...", detail: "such as expires: 5m") {
+        keyMenu(KeyIndex.keysOfRow, of: .path(["rows", name]), name)
+      }
+    } + rows.withoutRepeats.compactMap(placement)
+  }
+
+  /// `in` and `memory` are valid only together in most nodes, so they change in one edit.
+  private func placement(of row: Int) -> Choice? {
+    guard let node else { return nil }
+    let name = graph[graph.rows[row].name]
+    let owner = graph[node].name
+    let part = Change.Part.path(["rows", name])
+    let cleared = ["in", "memory"].filter { draft.writes($0, of: part) }.map { Operation.remove(part, $0) }
+    let inNode = Operation.set(part, "in", .string(owner))
+    let places: [(storage: RowStorage, words: String, keys: [Operation])] = [
+      (.database, "in the shared database", []),
+      (graph[node].kind == .stream ? .job : .journal, "in the state of \(owner)", [inNode]),
+      (.memory, "in the memory of \(owner)", [inNode, .set(part, "memory", "true")]),
+    ]
+    let choices = places.filter { $0.storage != graph.storage(ofRow: row) }.map { place in
+      Choice(place.words) { edit("keep \(name) \(place.words)", cleared + place.keys, as: .setting) }
+    }
+    return Choice("where \(name) lives ...", detail: "decides what a crash does to it") {
+      .menu("Keep \(name) where?", choices)
+    }
   }
 
   private func kinds(of id: NodeID) -> EditDialog {

@@ -60,6 +60,8 @@ extension FaultMenu {
     var lengths = deadlines.lengths(shorterThan: length, from: start)
     // Drop the shortest duration: it only uses up retries, which the search's ordinary short fault already tests.
     if !forgetsKeys, let short = long.shortLength, let first = lengths.first, short <= first { lengths.removeFirst() }
+    let withinWindows = deadlines.lateSteps.compactMap(lengthWithinWindow).filter { $0 < length }
+    if !withinWindows.isEmpty { lengths = (lengths + withinWindows).sorted().withoutRepeats }
     var offers = lengths.enumerated().map { offer(long, lasting: $1, variant: $0 + 2) }
     // If a slow node has spare slots, a compensation (`undo`) can run before its hanging attempts finish.
     if case .slow(let node, let delay, _) = long.fault.kind,
@@ -72,6 +74,13 @@ extension FaultMenu {
       }
     }
     return offers
+  }
+
+  /// An outage that ends shortly before the step's row expires, and leaves time to catch up.
+  private func lengthWithinWindow(at step: StepID) -> SimDuration? {
+    guard let row = deployment[step].row?.declared, let window = deployment.graph.rows[row].expires else { return nil }
+    let tenth = SimDuration.milliseconds(window.microseconds / 10_000)
+    return tenth > .zero ? .roundest(above: tenth * 7, below: tenth * 9) : nil
   }
 
   /// Versions of a long fault that last as long as they can while the judge still takes them for short. Between two

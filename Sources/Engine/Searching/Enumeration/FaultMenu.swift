@@ -133,7 +133,19 @@ package final class FaultMenu: Sendable {
         offer(
           .pause(.node(node), for: pause), point, nth, .init(.pause, node.index, rank, nth: order), instance: instance))
     }
-    return offers
+    return offers + reroutings(at: point, nth: nth, instance: instance, rank: offers[0].rank)
+  }
+
+  /// Takes an instance out of the load balancer once it has written to its memory, so that later work goes to another.
+  private func reroutings(at point: FaultPoint, nth: Int, instance: Int?, rank: Rank) -> [FaultSite.Offer] {
+    guard instance != nil, case .after(.step(let step)) = point, graph[step].writesRow,
+      graph.rowStorage(at: step) == .memory
+    else { return [] }
+    let node = node(of: .step(step))
+    guard graph[node].machineCount > 1 else { return [] }
+    return [min(longOutage, FaultCondition.longestShortFault), longOutage].withoutRepeats.enumerated().map {
+      offer(.down(node, for: $1), point, nth, rank.with(.outage, variant: $0), instance: instance)
+    }
   }
 
   private func canStop(_ node: NodeID) -> Bool { isWorker[node.index] || mustRideOut(.node(node)) }
@@ -305,7 +317,7 @@ package final class FaultMenu: Sendable {
     }
     guard !graph[step].verb.isTransaction, !graph[step].verb.isBlock, !graph[step].verb.endsHandler else { return [] }
     // Only a bad record behind a good one brings that back with it.
-    let isBatched = graph[graph[step].handler].readers.contains { $0.batch > 1 && $0.partial == .all }
+    let isBatched = graph[graph[step].handler].readers.contains { $0.batch > 1 && ($0.partial == .all || $0.polls) }
     // A stream job goes back to its checkpoint, which may lie before the first of two triggers.
     let isReplayed = graph[node].kind == .stream && graph.usualLoad.count > 1
     return (isBatched || isReplayed ? [1, 2] : [1]).map {
@@ -315,7 +327,9 @@ package final class FaultMenu: Sendable {
 
   /// A producer that stores its message twice.
   func doubledRecord(in channel: ChannelID) -> FaultSite.Offer? {
-    guard channel != deployment.engine, graph[channel].kind != .table, !deduplicates(.channel(channel)) else {
+    guard channel != deployment.engine, graph[channel].kind != .table, !deduplicates(.channel(channel)),
+      !graph.hasOnlyTransactionalWriters(channel)
+    else {
       return nil
     }
     return offer(

@@ -262,7 +262,8 @@ struct FaultWalk: Sendable {
       let nth = counts[Place(point: .during(.step(step)), instance: nil)] ?? 1
       if limit == nil { found.add(menu.skew(inWait: step, nth: nth), matched: nth - 1) }
     case .effect(let effect): activity[effect.unit.node.index] += 1
-    case .row(let event): if event.outcome == .wrote { activity[event.unit.node.index] += 1 }
+    case .row(let event):
+      if event.outcome == .wrote || event.outcome == .staged { activity[event.unit.node.index] += 1 }
     case .ended(_, let step): note(.after(.step(step)), &found)
     case .finished(let unit): note(.after(.work(unit.node)), &found)
     case .checkpointStored(let node):
@@ -276,7 +277,7 @@ struct FaultWalk: Sendable {
     case .accepted, .attached, .replayed, .chose, .checkpointed, .rewound, .failed, .strandFailed, .aborted, .retrying,
       .compensating, .deduplicated, .outdated, .read, .called, .answered, .callFailed, .replied,
       .replyIgnored, .delivered, .leaseExpired, .acknowledged, .parked, .dropped, .expired, .started, .due, .missed,
-      .suspended, .outputAborted, .storedAgain, .passedOver,
+      .suspended, .outputAborted, .storedAgain, .passedOver, .client,
       .timedOut, .signalled, .signalTaken, .rowUpdated, .lock, .recovery, .control, .secondStart:
       break
     }

@@ -71,7 +71,7 @@ struct RetryBudgets {
     return .roundest(above: sum + SimDuration(microseconds: sum.microseconds / 4), below: sum * 2)
   }
 
-  /// True if idempotency keys expire, so that a late duplicate is not recognised.
+  /// True if idempotency keys or rows expire, so that a late duplicate is not recognised.
   var forgetsKeys: Bool { !keyWindows.isEmpty }
 
   private var keyWindows: [SimDuration] {
@@ -85,7 +85,7 @@ struct RetryBudgets {
     let sends = graph.channels.compactMap { if case .window(let window) = $0.sendMemory { window } else { nil } }
     // No queue of a platform holds a message for the 90 days for which Step Functions remembers an execution's name.
     let outlasted = starts.filter { !graph.isOnPlatform || $0 <= Self.longestRetention }
-    return graph.nodes.compactMap(\.dedupWindow) + outlasted + sends
+    return graph.nodes.compactMap(\.dedupWindow) + outlasted + sends + graph.rows.compactMap(\.expires)
   }
 
   private var stepDeadlines: [SimDuration] { graph.stepIDs.map(deadline) + graph.steps.compactMap(\.within) }

@@ -197,6 +197,11 @@ struct RaceSearch: Sendable {
         if let same { kept[same] = hold } else { kept.append(hold) }
         return kept
       }
+      // A job runs the records of one row in turn, so only a whole record can be overtaken: on its way to the job if
+      // the other is in another partition, and otherwise before its append.
+      if let record = order.arrivals(ofRecordAt: conflict.earlier) {
+        return holding(record.atJob).map { Schedule(holds: $0, fallback: record.atBroker.flatMap(holding)) }
+      }
       let (first, second) = (order.events[conflict.earlier], order.events[conflict.later])
       let trigger = first.access != nil && first.root != second.root ? order.entry(of: first.root) : nil
       return holding(first).map { Schedule(holds: $0, fallback: trigger.flatMap(holding)) }

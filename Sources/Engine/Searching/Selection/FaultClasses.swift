@@ -96,7 +96,7 @@ extension WorkObservation {
       .parked(let record), .dropped(let record), .expired(let record):
       (record.root, record.path)
     case .rewound, .signalled, .replyIgnored, .started, .due, .missed, .suspended, .checkpointStored, .outputAborted,
-      .storedAgain, .passedOver, .rowUpdated, .recovery:
+      .storedAgain, .passedOver, .client, .rowUpdated, .recovery:
       nil
     }
   }

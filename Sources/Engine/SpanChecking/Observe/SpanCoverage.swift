@@ -32,7 +32,11 @@ extension CoverageReport {
       let all = items.map(\.name).withoutRepeats
       return Part(name: name, reached: reached.count, total: all.count, missing: all.filter { !reached.contains($0) })
     }
-    let steps = graph.stepIDs.filter(graph.canHaveSpan)
+    let steps = graph.stepIDs.filter { step in
+      // No library records the use of a row in a node.
+      let isExpected = !graph.usesRowInNode(step) || analysis.design[step].hasSelector
+      return graph.canHaveSpan(step) && (isExpected || tally.steps[step.index].isSeen)
+    }
     let routes = SignalRoutes(graph)
     var edges = steps.compactMap { step in
       graph.edge(of: graph[step], routes).map {

@@ -135,7 +135,7 @@ struct SpanGaps {
 
   private var invisibleEffects: [Gap] {
     let needed = expected.map(design.steps).filter { !$0.contains { tally.steps[$0.index].isSeen } }.flatMap { $0 }
-    let effects = graph.stepIDs.filter { graph[$0].verb.ownEffect != nil }
+    let effects = graph.stepIDs.filter { graph[$0].verb.ownEffect != nil && !graph.usesMemory($0) }
     let others = effects.filter { !tally.steps[$0.index].isSeen && !needed.contains($0) }
     // The other table may be unrelated, and then its write would hide that the expected one is missing.
     let doubtful = expected.flatMap(design.steps).filter { tally.steps[$0.index].isOtherTable }

@@ -7,7 +7,7 @@ public struct Fact: Equatable, Sendable {
   public enum Key: String, Sendable {
     case state, blocks, running, attempts, finished, effects, calls, waits, inbox, disk, timers, work, checkpoint
     case broker, waiting, consumers, stored, delivered, done, deleted, log, weakened, source, to, from, engine, product
-    case places, refused, batch, held, guess, locks, blocked, rows
+    case places, refused, batch, held, guess, locks, blocked, rows, skipped
     case waitsOn = "waits on"
     case sinceThen = "since then"
     case givenUp = "given up"

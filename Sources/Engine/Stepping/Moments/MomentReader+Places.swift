@@ -119,7 +119,7 @@ extension MomentReader {
     if !store.locks.isEmpty {
       blocked += known.waitingWrites.map { "\(graph.label(ofRoot: $0.root)) needs the row \($0.row)" }
     }
-    return RowFacts.states(at: node, in: graph, after: past) + RowFacts.fact(.locks, locks)
+    return rowFacts(at: node, in: survey.track) + RowFacts.fact(.locks, locks)
       + RowFacts.fact(.blocked, blocked) + RowFacts.fact(.rows, known.written)
   }
 
@@ -213,6 +213,7 @@ extension MomentReader {
     facts.append(Fact(.stored, count.stored))
     facts.append(Fact(.delivered, count.delivered, ", lease ended \(count.expired)"))
     facts.append(Fact(.done, count.acknowledged))
+    if count.skipped > 0 { facts.append(Fact(.skipped, count.skipped, " after an error")) }
     if count.deleted > 0 { facts.append(Fact(.deleted, count.deleted)) }
     if count.parked + count.dropped > 0 {
       facts.append(Fact(.givenUp, count.parked, " parked, \(count.dropped) dropped"))

@@ -78,8 +78,7 @@ final class MomentReader: Sendable {
     if track.isTraced { moment.requests = MomentRequests(attempts: branch.attempts, survey: now) }
     if !graph.rows.isEmpty, track.isTraced, branch.trace.count <= RowFacts.longestTrace {
       moment.rowPictures = OnDemand { [self] in
-        let past = branch.trace.prefix { $0.step <= now.track.step }
-        return graph.rows.map { RowPicture.all(of: $0, in: graph, after: past) }.map { $0.pictures[$0.latest] }
+        graph.rows.indices.map { pictures(ofRow: $0, in: now.track) }.map { $0.all[$0.latest] }
       }
     }
     if track.isTraced, branch.trace.count <= RowFacts.longestTrace {

@@ -13,7 +13,7 @@ struct RowFacts {
 
   /// The longest trace, in events, that is scanned for rows, because a watch expression rescans it at every step.
   static let longestTrace = 5_000
-  private static let mostNamed = 4
+  static let mostNamed = 4
 
   /// The database rows that the node has accessed, with the most recently used last.
   private var rows: [Row] = []
@@ -52,17 +52,6 @@ struct RowFacts {
     rows.reversed().filter { !$0.event.isRowShared }.map { row in
       let writes = row.writes == 0 ? "missing" : "\(counted(row.writes, "write"))"
       return "\(row.event.subjectName ?? "") for \(row.event.key ?? ""): \(writes)"
-    }
-  }
-
-  /// A line for each of the first values of each declared row that the node uses: its states, with the current one in
-  /// brackets.
-  static func states(at node: NodeID, in graph: Graph, after trace: ArraySlice<TraceEvent>) -> [Fact] {
-    let used = graph.steps.filter { graph[$0.handler].node == node }.compactMap(\.row?.declared)
-    return graph.rows.indices.filter(used.contains).flatMap { position -> [Fact] in
-      RowPicture.all(of: graph.rows[position], in: graph, after: trace).pictures.prefix(mostNamed).enumerated().map {
-        Fact($1.name + ($0 == 0 ? "" : " \($0 + 1)"), $1.text)
-      }
     }
   }
 

@@ -17,7 +17,7 @@ extension AttemptRecorder {
       .failed(let work, _, _), .strandFailed(let work, _, _), .waiting(let work, _), .timedOut(let work, _),
       .signalTaken(let work, _, _), .read(let work, _, _, _), .deduplicated(let work, _), .outdated(let work, _),
       .replied(let work, _), .called(let work, _, _, _), .answered(let work, _, _), .callFailed(let work, _, _, _),
-      .control(let work, _, _):
+      .control(let work, _, _), .client(.abandoned(let work)):
       return owner(attempt(at: work, step: observation.step, on: machine), work)
     case .row(let access): return owner(attempt(at: access.unit, step: access.step, on: machine), access.unit)
     case .lock(let work, _): return owner(lockHolders[work] ?? nil, work)
@@ -29,7 +29,7 @@ extension AttemptRecorder {
     case .acknowledged(let trigger): return messages.lastAttempt(at: trigger).map { TraceEvent.Owner(attempt: $0) }
     case .attached, .checkpointStored, .outputAborted, .rewound, .signalled, .replyIgnored, .stored, .storedAgain,
       .delivered, .leaseExpired, .parked, .passedOver, .dropped, .expired, .started, .due, .missed, .rowUpdated,
-      .recovery, .secondStart:
+      .recovery, .secondStart, .client:
       return nil
     }
   }
@@ -57,7 +57,8 @@ extension AttemptRecorder {
     case .arrived, .accepted, .finished, .aborted, .suspended, .chose, .checkpointed, .compensating, .waiting,
       .signalTaken, .read, .outdated, .replied, .answered, .lock, .acknowledged, .attached, .checkpointStored,
       .outputAborted, .rewound, .signalled, .replyIgnored, .stored, .storedAgain, .delivered, .leaseExpired, .parked,
-      .passedOver, .dropped, .expired, .started, .due, .missed, .rowUpdated, .recovery, .control, .secondStart:
+      .passedOver, .dropped, .expired, .started, .due, .missed, .rowUpdated, .recovery, .control, .secondStart,
+      .client:
       break
     }
   }

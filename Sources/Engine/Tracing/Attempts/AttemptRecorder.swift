@@ -198,6 +198,8 @@ package struct AttemptRecorder {
       within(work, on: machine) { $0.retry(Site(work: work, step: step), number: number, in: $1) }
     case .effect(let effect) where graph[effect.step].verb.output != nil: messages.announced = effect
     case .effect(let effect): apply(effect.step, effect.unit, as: .succeeded, on: machine)
+    case .row(let write) where write.outcome == .wrote && !reportsEffect(write.step):
+      apply(write.step, write.unit, as: .succeeded, on: machine)
     case .deduplicated(let work, let step): apply(step, work, as: .succeeded, on: machine)
     case .outdated(let work, let step): apply(step, work, as: .failed, on: machine)
     case .finished(let work): finish(work, on: machine)
@@ -212,10 +214,14 @@ package struct AttemptRecorder {
       if let attempt = messages.lastAttempt(at: trigger) { entries[attempt].isAcknowledged = true }
     case .accepted, .replayed, .chose, .checkpointed, .checkpointStored, .outputAborted, .attached,
       .compensating, .waiting, .signalled, .signalTaken, .read, .row, .rowUpdated, .lock, .replied, .replyIgnored,
-      .storedAgain, .control, .secondStart,
+      .storedAgain, .control, .secondStart, .client,
       .leaseExpired, .passedOver, .dropped, .expired, .started, .due, .missed, .recovery:
       break
     }
+  }
+
+  private func reportsEffect(_ write: StepID) -> Bool {
+    !graph[write].isTransition && graph.rowStorage(at: write) != .memory
   }
 
   // MARK: Attempts

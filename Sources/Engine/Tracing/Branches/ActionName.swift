@@ -49,6 +49,7 @@ struct ActionName {
     case .invoke(let machine, .owner(let isAway)): "\(isAway ? "hold" : "claim") \(name(machine))"
     case .invoke(let machine, .recover(let operation)): "\(ActionCode.verb(of: operation)) \(name(machine))"
     case .invoke(let machine, .log): "ask \(name(machine))"
+    case .invoke(let machine, .shutDown): "shutdown \(name(machine))"
     case .invoke(let machine, .storeTwice): "twice \(name(machine))"
     case .invoke(let machine, .signal(let signal)):
       "signal \(deployment.graph[signal.name]) \(name(machine)) for \(RootNumber(signal.root).ordinal)"
@@ -78,6 +79,8 @@ struct ActionName {
     case .node(.catchUp), .node(.reviewLocks): "catch_up"
     case .node(.lockLease): "lock"
     case .node(.rowAge): "older"
+    case .node(.recordAge): "expires"
+    case .node(.idleInput): "idle"
     case .node(.maxWait): "max_wait"
     case .node(.refill), .broker(.refill): "rate"
     case .node(.breaker): "breaker"

@@ -47,7 +47,7 @@ struct Landmark: Hashable, Sendable {
       .compensating, .waiting, .timedOut, .signalled, .signalTaken, .effect, .deduplicated, .outdated, .read, .called,
       .answered, .callFailed, .replied, .replyIgnored, .leaseExpired, .parked, .dropped, .expired, .started, .due,
       .missed, .suspended, .checkpointStored, .outputAborted, .storedAgain, .passedOver, .row, .rowUpdated, .lock,
-      .recovery, .control, .secondStart:
+      .recovery, .control, .secondStart, .client:
       return nil
     }
   }

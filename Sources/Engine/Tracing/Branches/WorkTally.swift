@@ -32,6 +32,7 @@ package struct WorkTally: Sendable {
     package var expired = 0
     package var parked = 0
     package var dropped = 0
+    package var skipped = 0
     package var deleted = 0
   }
 
@@ -106,11 +107,13 @@ package struct WorkTally: Sendable {
     case .recovery(.redriven(let trigger)): channels[trigger.channel.index].parked -= 1
     case .expired(let trigger): channels[trigger.channel.index].deleted += 1
     case .dropped(let trigger), .passedOver(let trigger): channels[trigger.channel.index].dropped += 1
+    case .client(.skipped(let trigger)), .client(.skippedUnprocessed(let trigger)):
+      channels[trigger.channel.index].skipped += 1
     case .rewound(let node): nodes[node.index].running = 0
     case .accepted, .attached, .began, .performed, .ended, .replayed, .chose, .checkpointed, .strandFailed, .retrying,
       .compensating, .deduplicated, .outdated, .read, .replied, .replyIgnored, .started, .due, .missed, .suspended,
       .checkpointStored, .outputAborted, .storedAgain, .waiting,
-      .timedOut, .signalled, .signalTaken, .row, .rowUpdated, .lock, .recovery, .control, .secondStart:
+      .timedOut, .signalled, .signalTaken, .row, .rowUpdated, .lock, .recovery, .control, .secondStart, .client:
       break
     }
   }

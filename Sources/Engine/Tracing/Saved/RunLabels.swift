@@ -23,5 +23,6 @@ extension RunFile {
     ("drop", .drop),
     ("duplicate", .duplicate), ("twice", .duplicate),
     ("refuse", .deploy), ("crash", .deploy), ("restart", .deploy), ("accept", .deploy), ("change", .deploy),
+    ("shutdown", .deploy),
   ]
 }

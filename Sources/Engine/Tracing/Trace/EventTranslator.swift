@@ -10,13 +10,15 @@ import Simulation
 
 /// Translates machine events into trace events that use the design's names. Nil means that the event is not traced.
 struct EventTranslator: Sendable {
+  private typealias Lane = TraceEvent.Lane
+
   private let deployment: Deployment
   private var applications: EffectCounter
   /// The ids of the records already traced, because a broker that replays its log reports its records again.
   private var records: Set<UInt64> = []
+  private var uncommitted: Set<UInt64> = []
   private var acknowledged: Set<StoredTrigger> = []
-  /// For each piece of work, the id of its attempt that last accessed a database row.
-  private var attempts: [WorkUnit: UInt32] = [:]
+  private var rows: RowTranslator
   /// The handlers on whose reply some call branches.
   private let branchedOn: [HandlerID]
   private var servers: ServerEvents?
@@ -27,6 +29,7 @@ struct EventTranslator: Sendable {
 
   init(_ deployment: Deployment) {
     self.deployment = deployment
+    rows = RowTranslator(deployment)
     branchedOn = deployment.graph.steps.filter { !$0.verb.arms.isEmpty }.compactMap(\.verb.callee)
     servers = ServerEvents(deployment.graph)
     applications = EffectCounter(graph: deployment.graph, same: deployment.sharedFields)
@@ -58,7 +61,7 @@ struct EventTranslator: Sendable {
     case .poison(let step, _): TraceEvent(lane(machine), .poisoned, name(step))
     case .storeTwice(let nth): TraceEvent(lane(machine), .storingTwice, detail: number(nth))
     case .change(let step): TraceEvent(lane(machine), .codeChanged, name(step))
-    case .trigger, .tick, .signal, .startLate, .owner, .recover, .log: nil
+    case .trigger, .tick, .signal, .startLate, .owner, .recover, .shutDown, .log: nil
     }
   }
 
@@ -89,6 +92,13 @@ struct EventTranslator: Sendable {
     return traced
   }
 
+  /// What a crash or a job's rollback does to the rows of its machine. Empty for other events.
+  mutating func rowLosses(after event: Event<LabMachine>) -> [TraceEvent] {
+    if case .crashed(let machine, _, _) = event { return rows.losses(on: machine) }
+    if case .observed(let machine, .work(.rewound)) = event { return rows.losses(on: machine) }
+    return []
+  }
+
   private mutating func translate(_ event: Event<LabMachine>) -> TraceEvent? {
     if case .restarted(let machine) = event { restarting = machine }
     if case .delivered = event { restarting = nil }
@@ -97,9 +107,12 @@ struct EventTranslator: Sendable {
     case .observed(let machine, .work(let observation)):
       if case .delivered(let record, _) = observation { acknowledged.remove(record) }
       if deployment.engine != nil, polls.absorbs(observation, in: deployment.graph) { return nil }
-      var event = self.event(for: observation, at: lane(machine))
+      var event = self.event(for: observation, on: machine, at: lane(machine))
       event?.site = observation.step
       event?.root = observation.root
+      if event?.detail == .failure(.conflict), let storage = observation.step.flatMap(graph.rowStorage) {
+        event?.isRowInNode = storage != .database
+      }
       return event
     case .observed(let machine, .load(let observation)): return self.event(for: observation, at: lane(machine))
     case .observed(let machine, .log(.becameLeader(let epoch))):
@@ -149,22 +162,20 @@ struct EventTranslator: Sendable {
 
   // MARK: Work
 
-  private mutating func event(for observation: WorkObservation, at lane: TraceEvent.Lane) -> TraceEvent? {
+  private mutating func event(for observation: WorkObservation, on machine: MachineID, at lane: Lane) -> TraceEvent? {
     switch observation {
     case .performed(let unit, let step): stop(at: step, of: unit, at: lane)
     case .began(_, let step) where graph[step].verb.isUnconfirmed:
       TraceEvent(lane, .sentUnconfirmed, graph[step].verb.output.map { .name(graph[$0].name) })
     case .began, .ended, .finished, .checkpointStored: nil
-    case .row(let access): event(for: access, at: lane)
-    case .rowUpdated(let update): event(for: update, at: lane)
+    case .row(let access): rows.event(for: access, on: machine)
+    case .rowUpdated(let update): rows.event(for: update, on: machine)
     case .lock(let unit, let change): event(for: change, of: unit, at: lane)
     case .suspended(_, let step): TraceEvent(lane, .suspended, name(step))
     case .outputAborted: TraceEvent(lane, .outputAborted)
     case .started(_, let root): TraceEvent(lane, .started, for: label(root))
     case .arrived(let unit, _) where unit.trigger == unit.root || deployment.isTableJob(unit.node): nil
-    case .arrived(let unit, let attempt):
-      TraceEvent(
-        lane, .began, graph[unit.handler].name.map { .name($0) }, for: label(unit.root), detail: number(attempt))
+    case .arrived(let unit, let attempt): arrival(of: unit, attempt: attempt, at: lane)
     // Omit the checkpoint of a job that fills a table: the rows that it adds are already traced as effects.
     case .checkpointed(let unit, _) where deployment.isTableJob(unit.node): nil
     case .checkpointed(let unit, _): TraceEvent(lane, .checkpointed, for: label(unit.root))
@@ -215,6 +226,19 @@ struct EventTranslator: Sendable {
     case .dropped(let record): event(.discarded, record, detail: overflowLimit(of: record.channel))
     case .expired(let record): event(.expired, record)
     case .recovery(let step): event(for: step, at: lane)
+    case .client(let action): event(for: action, at: lane)
+    }
+  }
+
+  private mutating func event(for action: ClientEvent, at lane: Lane) -> TraceEvent? {
+    let channel = action.record.map { TraceEvent.Subject.name(graph[$0.channel].name) }
+    return switch action {
+    case .skipped: TraceEvent(lane, .skippedRecord, channel, for: label(action.root))
+    case .skippedUnprocessed: TraceEvent(lane, .skippedUnprocessed, channel, for: label(action.root))
+    case .requeued(let record): event(.requeued, record)
+    case .storedUncommitted(let record):
+      uncommitted.insert(record.message).inserted ? event(.storedUncommitted, record) : nil
+    case .abandoned: TraceEvent(lane, .abandoned, for: label(action.root))
     }
   }
 
@@ -239,41 +263,8 @@ struct EventTranslator: Sendable {
       lane, verb, record.consumer.map { .name(graph[$0].name) }, for: label(record.root), detail: detail)
   }
 
-  private mutating func event(for access: RowEvent, at lane: TraceEvent.Lane) -> TraceEvent? {
-    attempts[access.unit] = access.attempt
-    let verb: TraceEvent.Verb? =
-      switch access.outcome {
-      case .found: .foundRow
-      case .missing: .missedRow
-      case .blocked: .blockedOnRow
-      case .stale: .overwrote
-      case .refused: .writeRefused
-      case .scanned: .scanned
-      case .unserializable: .unserializable
-      case .deadlocked: .deadlocked
-      case .wrote: graph[access.step].isTransition ? .movedRow : nil
-      case .locked: nil
-      }
-    guard let verb, let name = graph[access.step].rowName else { return nil }
-    var event = TraceEvent(
-      lane, verb, .name(graph[name]), for: label(graph[access.step].row?.field, access.unit.lineage))
-    (event.attempt, event.isRowShared) = (access.attempt, graph[access.step].row?.declared != nil)
-    if verb == .scanned {
-      (event.key, event.attempt, event.detail) = (nil, nil, number(Int(access.state)))
-    } else if [.movedRow, .foundRow, .writeRefused].contains(verb), let row = graph[access.step].row?.declared,
-      graph.rows[row].hasValue || verb != .foundRow
-    {
-      event.detail = .state(graph.rows[row].name(of: RowState(raw: access.state)))
-    }
-    return event
-  }
-
-  private func event(for update: RowUpdate, at lane: TraceEvent.Lane) -> TraceEvent {
-    let row = graph.rows[update.row]
-    let isNew = update.age == .zero
-    return TraceEvent(
-      lane, isNew ? .rowCreated : .rowAged, .name(graph[row.name]), for: label(row.field, update.lineage),
-      detail: isNew ? .state(row.name(of: RowState(raw: update.state))) : .duration(update.age))
+  private func arrival(of unit: WorkUnit, attempt: Int, at lane: Lane) -> TraceEvent {
+    TraceEvent(lane, .began, graph[unit.handler].name.map { .name($0) }, for: label(unit.root), detail: number(attempt))
   }
 
   private func stop(at step: StepID, of unit: WorkUnit, at lane: TraceEvent.Lane) -> TraceEvent? {
@@ -304,10 +295,7 @@ struct EventTranslator: Sendable {
     if effect.isCompensation { event.detail = .compensation }
     if count > 1 { event.detail = .repeated(count, isKeyForgotten: effect.isForgotten) }
     if case .write = graph[effect.step].verb { event.verb = .wrote }
-    if let field = graph[effect.step].row?.field {
-      (event.key, event.attempt) = (label(field, effect.unit.lineage), attempts[effect.unit])
-      event.isRowShared = graph[effect.step].row?.declared != nil
-    }
+    rows.addRow(of: effect, to: &event)
     // Show a sent record under the sending node, although it is the channel's broker that reports the effect.
     if case .send = graph[effect.step].verb { (event.lane, event.verb) = (self.lane(effect.unit.node), .sent) }
     if case .publish = graph[effect.step].verb { (event.lane, event.verb) = (self.lane(effect.unit.node), .published) }

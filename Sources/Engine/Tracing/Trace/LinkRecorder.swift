@@ -52,13 +52,15 @@ extension WorkObservation {
       .strandFailed(let unit, _, _), .aborted(let unit), .retrying(let unit, _, _), .compensating(let unit),
       .waiting(let unit, _), .timedOut(let unit, _), .signalTaken(let unit, _, _), .deduplicated(let unit, _),
       .outdated(let unit, _), .read(let unit, _, _, _), .replied(let unit, _), .lock(let unit, _),
-      .suspended(let unit, _), .control(let unit, _, _), .recovery(.resumed(let unit, _)), .recovery(.rerun(let unit)):
+      .suspended(let unit, _), .control(let unit, _, _), .recovery(.resumed(let unit, _)), .recovery(.rerun(let unit)),
+      .client(.abandoned(let unit)):
       (unit.workID, nil)
     case .row(let access): (access.unit.workID, nil)
     case .effect(let effect): (effect.unit.workID, effect.record)
     case .stored(let record), .storedAgain(let record), .delivered(let record, _), .leaseExpired(let record),
       .acknowledged(let record), .parked(let record), .dropped(let record), .expired(let record),
-      .passedOver(let record), .recovery(.redriven(let record)):
+      .passedOver(let record), .recovery(.redriven(let record)), .client(.skipped(let record)),
+      .client(.skippedUnprocessed(let record)), .client(.requeued(let record)), .client(.storedUncommitted(let record)):
       (record.consumer.map { TraceEvent.Links.work(root: record.root, path: record.path, at: $0) }, record.message)
     case .rewound, .signalled, .replyIgnored, .started, .due, .missed, .checkpointStored, .outputAborted, .rowUpdated,
       .recovery(.began), .recovery(.fixed):

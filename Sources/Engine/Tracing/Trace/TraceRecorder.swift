@@ -68,6 +68,8 @@ package struct TraceRecorder: Sendable {
       }
       append(traced, at: time, cause: cause)
       if linksCauses { remember(event, events.count > first ? taken + events.count - 1 : cause) }
+      let latest = linksCauses ? taken + events.count - 1 : nil
+      for loss in translator.rowLosses(after: event) { append(loss, at: time, cause: latest) }
     }
     for interference in interferences {
       guard let envelope = interference.envelope else { continue }

@@ -5,7 +5,9 @@ public enum ReportConcise {
   /// - Parameter path: gives the path that opens a file of a design, from the names that the report has for both.
   public static func bytes(of report: Report, path: (_ file: String, _ design: String) -> String) -> [UInt8] {
     var lines = report.problems.filter(\.isOpen).ranked.map { problem in
-      line(path(problem.file, problem.design), problem.span, problem.severity, problem.heading, code: problem.code)
+      let parts = [problem.heading] + (problem.harmfulDefault == nil ? [] : problem.helpLines)
+      let message = parts.joined(separator: "; ")
+      return line(path(problem.file, problem.design), problem.span, problem.severity, message, code: problem.code)
     }
     // An empty list would look like a pass.
     let code = VerdictWord.incomplete.rawValue

@@ -1,3 +1,4 @@
+import DesignRules
 import LabEngine
 import Primitives
 public import Results
@@ -58,8 +59,9 @@ public enum ReportJUnit {
 
   /// What fails no case, which in infrastructure files is most of what is found.
   private static func remarks(on graph: GraphReport, _ report: Report) -> [String] {
-    guard graph.isOnPlatform == true || graph.spans != nil else { return [] }
-    return graph.problems.filter { $0.isOpen && $0.severity < report.failOn }.flatMap {
+    let listsAll = graph.isOnPlatform == true || graph.spans != nil
+    let listed = graph.problems.filter { listsAll || $0.code == RuleBook.clientDefaultCode }
+    return listed.filter { $0.isOpen && $0.severity < report.failOn }.flatMap {
       ["\($0.severity.rawValue) \($0.code): \($0.message)"] + details(of: $0)
     }
   }
@@ -190,7 +192,7 @@ public enum ReportJUnit {
     let events = TraceExcerpt.ranked(problem.trace).sorted().map { problem.trace[$0] }
     let remark = TraceExcerpt.remark(showing: events.count, of: problem.trace)
     let seen = problem.merged.map { "seen: \($0.message)" }
-    return [problem.place] + seen + [problem.help.map { "help: \($0)" }, remark].compactMap(\.self)
+    return [problem.place] + seen + problem.helpLines + [remark].compactMap(\.self)
       + events.map { "\($0.step)  \(clock($0.time))  \($0.sentence)" }
   }
 }

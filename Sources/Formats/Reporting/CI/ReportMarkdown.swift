@@ -111,6 +111,7 @@ public enum ReportMarkdown {
   private static func section(on problem: Problem) -> [String] {
     var lines = ["", "**\(problem.severity.rawValue) \(problem.code)**: \(markdownSentence(problem.heading))", ""]
     lines.append("at \(markdownCode(problem.place))" + (problem.help.map { "; help: \(markdownSentence($0))" } ?? ""))
+    if let command = problem.trialCommand { lines += ["", "Again: \(markdownCode(command))"] }
     for run in problem.merged { lines += ["", "Seen: \(markdownSentence(run.message))"] }
     if let cause = problem.violation?.raceWords { lines += ["", "Cause: \(markdown(cause))"] }
     if let race = problem.race { lines += RaceTable(race).markdownLines }

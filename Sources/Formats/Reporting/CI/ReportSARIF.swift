@@ -50,12 +50,17 @@ public enum ReportSARIF {
           writer.field("id", rule.id)
           // Code scanning asks for all three.
           write("shortDescription", rule.title, to: &writer)
-          write("fullDescription", clipped(rule.meaning, to: longestDescription), to: &writer)
-          write("help", clipped(rule.help, to: longestDescription), to: &writer)
+          write("fullDescription", fitting(rule.meaning), to: &writer)
+          write("help", fitting(rule.help), to: &writer)
           writer.object("defaultConfiguration") { $0.field("level", rule.severity.rawValue) }
         }
       }
     }
+  }
+
+  /// Leaves room for the braces to be doubled.
+  private static func fitting(_ description: String) -> String {
+    clipped(description, to: longestDescription - description.count(where: "{}".contains))
   }
 
   /// Whatever was not looked at must not pass for clean.
@@ -130,7 +135,7 @@ public enum ReportSARIF {
             writer.field("endLine", hunk.line + hunk.removed.count - (unended == nil ? 0 : 1))
             writer.field("endColumn", 1 + (unended?.utf16.count ?? 0))
           }
-          write("insertedContent", hunk.added.joined(), to: &writer)
+          writer.object("insertedContent") { $0.field("text", hunk.added.joined()) }
         }
       }
     }
@@ -178,8 +183,9 @@ public enum ReportSARIF {
     }
   }
 
+  /// Writes a message string, in which a single brace would belong to a placeholder.
   private static func write(_ key: String, _ text: String, to writer: inout JSONWriter) {
-    writer.object(key) { $0.field("text", text) }
+    writer.object(key) { $0.field("text", text.replacing("{", with: "{{").replacing("}", with: "}}")) }
   }
 
   /// Spans count characters; SARIF counts UTF-16 code units.

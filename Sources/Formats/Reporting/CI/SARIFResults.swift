@@ -72,7 +72,11 @@ struct SARIFResults {
 }
 
 extension Problem {
-  var headingAndHelp: String { heading + (help.map { "\nhelp: \($0)" } ?? "") }
+  var headingAndHelp: String {
+    ([heading] + helpLines).joined(separator: "\n")
+  }
+
+  var helpLines: [String] { [help.map { "help: \($0)" }, trialCommand.map { "again: \($0)" }].compactMap(\.self) }
 
   var justification: String? {
     if case .waived(let reason) = suppression { return reason }

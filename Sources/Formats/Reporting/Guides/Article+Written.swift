@@ -73,6 +73,7 @@ extension Article {
   private var withDefaults: Article {
     guard let system = SystemDescription(code) else { preconditionFailure("\(code) is no product or engine") }
     var article = adding("What it sets", system.settings, before: "Caveats", "Sources")
+      .adding("Also checked, unless you state the key", system.clientDefaults, before: "Caveats", "Sources")
       .adding("How it is known", [system.provenance], before: "Sources")
     article.title = system.title
     return article

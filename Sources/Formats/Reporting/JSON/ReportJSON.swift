@@ -103,7 +103,7 @@ public enum ReportJSON {
       writer.object("replay") { write(replay, to: &$0) }
     }
     write(problemsOf: graph, in: report, to: &writer)
-    if let assumptions = graph.assumptions, !assumptions.isEmpty { writer.words("assumptions", assumptions) }
+    if !graph.allAssumptions.isEmpty { writer.words("assumptions", graph.allAssumptions) }
     guard let limits = graph.limits else { return }
     writer.fields(of: limits, on: graph.file, in: report)
     writer.incidents(graph.search?.incidents ?? [], on: graph.file, in: report)
@@ -118,6 +118,7 @@ public enum ReportJSON {
       writer.field("cause", problem.cause?.rawValue)
       writer.field("shownBy", problem.witness?.index)
       writer.field("suppressed", !problem.isOpen)
+      if let command = problem.trialCommand { writer.field("command", command) }
     }
     writer.list("excused", graph.excused) { writer, excused in
       writer.field("expectation", excused.excuse.expectation)

@@ -1,4 +1,5 @@
 import Checking
+import DesignRules
 import GraphFile
 import LabEngine
 import Primitives
@@ -235,6 +236,7 @@ extension GraphReport {
     switch problem.source {
     case .file where problem.isBlindSpot: return (.rules, 0)
     case .file, .skippedInput: return (problem.code.hasPrefix("HW9") ? .scenarios : .load, 0)
+    case .finding where problem.harmfulDefault != nil: return (.search, 1)
     case .finding where spans != nil: return (.spans, 0)
     case .finding: return (problem.code == Lab.staleRunCode ? .replay : .rules, 0)
     case .scenario: return (.scenarios, 0)
@@ -253,6 +255,9 @@ extension GraphReport {
       return false
     }
     if entry.code == DiagnosticCode.nothingExpected.rawValue { return false }
+    // That includes the findings about a waiver of HW115.
+    let needsTrials = entry.code == RuleBook.clientDefaultCode || entry.message.contains(RuleBook.clientDefaultCode)
+    if needsTrials, harmfulDefaults == nil || untriedDefaults != nil { return false }
     // Other schedules, or another design, and chance does not find it: that proves nothing.
     if entry.part == .seeds { return false }
     if entry.part == .spans { return spans?.isComplete == true }

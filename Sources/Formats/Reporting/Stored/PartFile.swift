@@ -45,6 +45,7 @@ public struct CheckOrder: Equatable, Codable, Sendable {
     var options = CheckOptions(
       run: RunOptions(seed: seed, logs: logs), faults: faults, seeds: seeds, isExhaustive: isExhaustive)
     options.depth = depth
+    if triesEveryFault { options.mostActions = .max }
     return options
   }
 

@@ -43,6 +43,11 @@ struct AccountWording {
       ("\(subject) happened \(times)\(about), counted across all requests", story?.repeated(", for \(request)"))
     case .sentTwice: ("\(subject) stored the same message \(times)\(about)", story?.repeated())
     case .calledTwice: ("the call to \(subject) took effect \(times)\(about)", story?.repeated())
+    case .recordSkipped:
+      (
+        "\(worker) skipped \(message) after an error, and never did its work",
+        "\(worker) skips the message of \(request)"
+      )
     case .recordGone:
       (
         "\(message) is gone, and \(worker) has not done its work",
@@ -119,6 +124,8 @@ struct AccountWording {
         "\(worker) did its work, but never acknowledges \(message) in time",
         "\(worker) never acknowledges \(request) in time"
       )
+    case .notResumed:
+      ("\(subject) restarted, and nothing resumes its run\(about)", "nothing resumes \(request) at \(subject)")
     case .triggerKept, .waiting:
       (
         "\(subject) is stuck\(about): \(waits ?? "its trigger is stored, and its work never finishes")",
@@ -127,6 +134,16 @@ struct AccountWording {
     case .endless:
       ("\(subject) still had work\(about) when the run hit its limit", "this goes on forever")
     case .rowStuck: ("\(row)\(about) stays in \(state), but must end in \(expected)", "\(row) stays in \(state)")
+    case .rowExpired:
+      (
+        "\(subject) skipped \(other)\(about), because \(row) had expired",
+        "\(row) has expired, and \(other) never happens"
+      )
+    case .rowNotInMemory:
+      (
+        "\(subject) skipped \(other)\(about), because its memory lacked an earlier write of \(row)",
+        "\(subject) lacks a write of \(row), and \(other) never happens"
+      )
     case .rowCycles:
       ("\(row)\(about) returns to \(state) forever, but must end in \(expected)", "\(row) returns to \(state) forever")
     case .parkedAgain:

@@ -104,7 +104,7 @@ final class ProblemEntry {
   private func fullNotes(in report: Report, _ glyphs: TextStyle.Glyphs) -> [Excerpt.Note] {
     var notes: [Excerpt.Note] = []
     if case .finding(_, let evidence?) = lead.source { notes = evidence.notes }
-    if let run = lead.witness?.violation {
+    if let run = lead.shownViolation {
       let origin = run.path == nil ? "seed \(run.seed ?? report.seed)" : "one interleaving"
       let reached = "reached in \(counted(run.steps, "step")) (\(origin)): \(run.causeWords)"
       notes.add("seen", lead.diagnostic == nil ? reached : "\(run.complaint); \(reached)")
@@ -167,7 +167,7 @@ final class ProblemEntry {
   }
 
   private func history(_ glyphs: TextStyle.Glyphs) -> String? {
-    guard let account = lead.witness?.violation.account ?? undeclared?.account, let row = account.row else {
+    guard let account = lead.shownViolation?.account ?? undeclared?.account, let row = account.row else {
       return nil
     }
     return account.history.map { "\(row): " + $0.joined(separator: glyphs == .ascii ? " -> " : " → ") }
@@ -184,7 +184,7 @@ final class ProblemEntry {
   private lazy var story = tellStory()
 
   private func tellStory() -> [String]? {
-    guard let anomaly = lead.witness?.violation.anomaly ?? undeclared else { return nil }
+    guard let anomaly = lead.shownViolation?.anomaly ?? undeclared else { return nil }
     let story = Story(of: anomaly, in: lead.witness?.violation.trace ?? lead.trace)
     return story.lines.isEmpty ? lead.runWords.map { [$0] } : story.lines.map(\.text)
   }
@@ -210,6 +210,8 @@ extension Problem {
     switch source {
     // Each note says what was left out of the check, so no note stands for another.
     case .file(let found): severity == .note || token.isEmpty ? message : found.hint ?? message
+    // Each default has its own run and its own key.
+    case .finding where harmfulDefault != nil: message
     // A stale baseline entry has a fingerprint as its subject, and only its message says what it is about.
     case .finding: span?.file != nil && code.hasPrefix("HW9") ? message : ""
     case .violation(let violation) where violation.breaksRidesOut: "rides_out"
@@ -225,6 +227,7 @@ extension Problem {
   /// Names it in a list of places.
   fileprivate var label: String {
     guard case .finding(let finding, _) = source else { return isAboutFile ? token : headline }
+    if harmfulDefault != nil { return clipped(subject) }
     let marked = token.split { $0 == " " || $0 == ":" }.map(String.init)
     let effect =
       witness.flatMap { $1.subject == subject ? nil : $1.subject } ?? finding.names.first(where: marked.contains)

@@ -26,6 +26,7 @@ extension Problem {
   public var headline: String {
     if let headline = violation?.momentHeadline { return headline }
     if let shown = violation { return shown.code.headline(of: clipped(shown.subject)) + (shown.ending?.label ?? "") }
+    if let harm = harmfulDefault { return "\(clipped(subject)): fails with \(harm.words)" }
     if case .savedRun = source { return "saved run \(subject)" }
     guard scenario == nil else { return clipped(subject) }
     return RuleBook.guide(to: code).map { "\(clipped(subject)): \($0.title)" } ?? message
@@ -33,7 +34,7 @@ extension Problem {
 
   /// The cause and the faults of its run; nil if it has no run.
   public var runWords: String? {
-    guard let faults = witness?.violation.causeWords ?? run.map({ RunCauses($0.faults).words }) else { return nil }
+    guard let faults = shownViolation?.causeWords ?? run.map({ RunCauses($0.faults).words }) else { return nil }
     return cause ?? .noFault > .race ? "\(causeWords): \(faults)" : faults
   }
 

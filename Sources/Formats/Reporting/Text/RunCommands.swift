@@ -16,6 +16,7 @@ extension RunSpecification {
   /// - Parameter usual: the seed of the report.
   func options(seed usual: UInt64) -> [String] {
     var options = scenario.map { ["--scenario \(quoted($0))"] } ?? faults.texts.map { "--fault \(quoted($0))" }
+    options.insert(contentsOf: (realDefaults ?? []).map { "--with \(quoted($0.written))" }, at: 0)
     if isPair == true { options.append("--load '{count: 2, every: 1ms}'") }
     if let load { options.append("--load \(quoted(load))") }
     options += same == [] ? ["--load 1"] : (same ?? []).map { "--same \(quoted($0))" }
@@ -23,5 +24,13 @@ extension RunSpecification {
     if !choices.isEmpty { options.append("--choose \(quoted(choices.text))") }
     if seed ?? usual != 1 { options.append("--seed \(seed ?? usual)") }
     return options
+  }
+}
+
+extension Problem {
+  /// The command that repeats the run of HW115, which no run of the file as written shows.
+  var trialCommand: String? {
+    guard let harm = harmfulDefault else { return nil }
+    return harm.run?.command("run", on: design, in: Report(command: .check, seed: 1, logs: harm.logs))
   }
 }

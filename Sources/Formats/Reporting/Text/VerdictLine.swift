@@ -1,3 +1,4 @@
+import DesignRules
 import Documents
 import Primitives
 import ProgressGraph
@@ -18,6 +19,13 @@ struct VerdictLine {
     if part.verdict == .pass, let weakest = graph.limits?.weakestWords { details.append(weakest) }
     if part.verdict == .pass, graph.search?.outageGaps?.isEmpty == false {
       details.append("outages only partly checked")
+    }
+    let harmful = (graph.harmfulDefaults ?? []).filter {
+      !graph.findings[$0.finding].isSuppressed && !graph.findings[$0.finding].isKnown
+    }
+    if !harmful.isEmpty {
+      let keys = harmful.flatMap(\.settings).map { "\(clipped($0.node)).\($0.key)" }
+      details.append("it fails with the real default of \(enumerated(keys, limit: 3)) (\(RuleBook.clientDefaultCode))")
     }
     if !graph.weakened.isEmpty { details.append("on weakened logs") }
   }
@@ -96,7 +104,7 @@ struct VerdictLine {
   /// Adds what was assumed or not checked, for a design of which the report prints only this line.
   func summarizing(_ graph: GraphReport) -> VerdictLine {
     var line = self
-    line.details += (graph.assumptions ?? []).map { "assumes that \($0)" }
+    line.details += graph.assumptions(failOn: .error).map { "assumes that \($0)" }
     let gaps = graph.gaps(for: .check)
     let more = gaps.count > 1 ? ", and \(counted(gaps.count - 1, "more gap"))" : ""
     if let first = gaps.first { line.details.append("not checked: \(first)\(more)") }

@@ -31,7 +31,7 @@ struct ChainWords {
     switch link.role {
     case .event:
       line.text =
-        repetition(link) ?? rowAccess(at: link.position) ?? decision(event) ?? failure(event)
+        repetition(link) ?? rowAccess(at: link.position) ?? rowReset(event) ?? decision(event) ?? failure(event)
         ?? clipped(event.sentence, to: 90)
       if event.verb == .delivered { line.kind = .timer }
     case .fault(let fault):
@@ -77,7 +77,10 @@ struct ChainWords {
   func action(_ event: TraceEvent) -> String {
     let node = worker(event)
     let object = shortName(event.object)
-    if case .state(let state) = event.detail { return "\(node) sets \(object) to \(shortName(state))" }
+    if case .state(let state) = event.detail {
+      return "\(node) sets \(object) to \(shortName(state))\(storage(of: event))"
+    }
+    if event.isOne(of: .movedRow, .stagedRow) { return "\(node) writes \(object)\(storage(of: event))" }
     if event.verb == .did, event.object == event.node { return "\(node) handles the call" }
     let verbs: [TraceEvent.Verb: String] = [
       .wrote: "writes", .sent: "sends to", .published: "publishes to", .chose: "decides on", .called: "calls",
@@ -93,8 +96,9 @@ struct ChainWords {
 
   // MARK: Events
 
-  /// The node, with its handler if two of those race.
+  /// The node, with its handler if two of those race, or with its instance if the row is that instance's own.
   func worker(_ event: TraceEvent) -> String {
+    if event.isRowInMemory { return shortName(event.actor) }
     func handler(_ event: TraceEvent) -> String {
       trace.first { $0.owner?.attempt == event.owner?.attempt && $0.isOne(of: .began) }?.object ?? ""
     }
@@ -136,18 +140,50 @@ struct ChainWords {
     let row = shortName(event.object)
     var finding =
       event.verb == .missedRow ? "finds no \(row)" : event.verb == .foundRow ? "reads \(row)" : "finds \(row) changed"
-    if case .state(let state) = event.detail { finding = "finds \(row) in \(shortName(state))" }
+    if case .state(let state) = event.detail {
+      finding = "finds \(row) \(Int(state) == nil ? "in" : "at") \(shortName(state))"
+    }
+    if event.verb == .missedRow { finding += storage(of: event) }
     let stops = trace[(position + 1)...].first { $0.owner == event.owner }?.verb == .stopped
     let isSecond = chain.links.contains { link in
       let other = trace[link.position]
       return link.position < position && (other.verb, other.site, other.root) == (event.verb, event.site, event.root)
+        && other.links.work == event.links.work
     }
     let result = stops ? ", and stops" : event.verb == .writeRefused ? ", and cannot write it" : ""
     return "\(worker(event)) \(finding)\(request(of: event))\(isSecond ? " in a second attempt" : "")\(result)"
   }
 
+  private func storage(of event: TraceEvent) -> String { event.isRowInMemory ? " in its memory" : "" }
+
+  private func rowReset(_ event: TraceEvent) -> String? {
+    guard event.resetsRow else { return nil }
+    let row = shortName(event.object)
+    let detail = shortName(TracePrinter.Parts(event, .current).detail)
+    let phrases: [TraceEvent.Verb: String] = [
+      .rowRolledBack: "\(row) was not committed, and goes back to \(detail)",
+      .rowLost: "\(shortName(event.actor)) loses \(row) with its memory",
+      .rowExpired: "\(row) expires after \(detail)",
+      .windowClosed: "the \(detail) window has closed, so \(shortName(event.node)) forgets \(row)",
+    ]
+    return phrases[event.verb]
+  }
+
+  /// A write of a counter. Only the same work can repeat it: other records are meant to be counted too.
+  private func count(_ event: TraceEvent) -> String? {
+    guard case .state(let value) = event.detail, Int(value) != nil else { return nil }
+    let earlier = trace.prefix { $0.step < event.step }.reversed().filter { $0.isAbout(sameAs: event) }
+    let isRepeat = earlier.prefix { !$0.resetsRow }.contains { other in
+      let isSameStep = other.verb == event.verb && other.site == event.site && other.links.work == event.links.work
+      return isSameStep && other.owner?.attempt != event.owner?.attempt && other.detail != event.detail
+    }
+    guard isRepeat else { return action(event) + request(of: event) }
+    return "\(worker(event)) counts the same work again\(request(of: event)), so \(shortName(event.object)) is \(value)"
+  }
+
   private func decision(_ event: TraceEvent) -> String? {
-    if event.isEffect || event.isOne(of: .movedRow, .chose) {
+    if event.isEffect || event.isOne(of: .movedRow, .stagedRow, .chose) {
+      if let count = count(event) { return count }
       let isAgain = chain.links.map { trace[$0.position] }.contains {
         $0.step < event.step && ($0.verb, $0.site, $0.root) == (event.verb, event.site, event.root)
           && $0.count == event.count
@@ -176,6 +212,11 @@ struct ChainWords {
       .restarted: "\(node) restarts and resumes the work",
       .rewound: "\(node) rolls back to its checkpoint",
       .scanned: "\(node) scans \(object) and selects the row",
+      .skippedRecord: "\(node) skips the failed record\(self.request(of: event)) without a retry",
+      .skippedUnprocessed: "\(node) skips the rest of its poll, with \(request) (on_error: skip_rest)",
+      .requeued: "\(object) shuts down, and puts its unfinished work back",
+      .storedUncommitted: "\(node) hands out a record that is not committed (isolation: read_uncommitted)",
+      .abandoned: "\(node) restarts, but nothing resumes the run (on_restart: abandon)",
       .redriven: "an operator redrives \(request)",
       .resumedRun: "an operator resumes \(request)",
       .rerun: "an operator reruns \(request)",
@@ -197,6 +238,7 @@ struct ChainWords {
     case .cancelled: "\(node) fails\(step): its key was cancelled"
     case .poisoned: "\(node) always fails\(step) (poison)"
     case .killed: "\(node) exceeds its time limit"
+    case .conflict where event.isRowInNode: "\(node) fails\(step): the guard refuses the write"
     case .conflict: "\(node) fails\(step): the database refuses it"
     case .busy: isCall ? "\(target) is busy, and refuses the call from \(node)" : "\(node) is refused\(step): busy"
     case .replaced: "newer work replaces the run of \(isCall ? target : node + step) (busy: replace)"

@@ -126,8 +126,9 @@ public struct RaceTable {
     let isOtherRow = line.event.attempt != nil && parts.key != race.key
     let name = Self.short(parts.subject) + (isOtherRow ? " for \(Self.short(parts.key))" : "")
     let detail = line.isWrong && line.event.kind == .effect ? " as well" : parts.detail
+    let write = parts.detail.isEmpty ? "writes \(name)" : "sets \(name) to \(parts.detail)"
     let phrases: [TraceEvent.Verb: String] = [
-      .movedRow: "sets \(name) to \(parts.detail)",
+      .movedRow: write, .stagedRow: write,
       .foundRow: "reads \(name): \(parts.detail.isEmpty ? "found" : parts.detail)",
       .missedRow: "reads \(name): missing", .wrote: "writes \(name)\(detail)",
       .overwrote: "writes \(name): stale", .writeRefused: "writes \(name): refused",

@@ -51,7 +51,7 @@ enum TraceExcerpt {
     let race = Race(in: trace)?.lines.map(\.position) ?? []
     var kept = Set(race.prefix(8) + race.suffix(8))
     let decisive = trace.indices.filter {
-      trace[$0].isOne(of: .held, .released, .overwrote, .lockExpired, .codeChanged)
+      trace[$0].isOne(of: .held, .released, .overwrote, .lockExpired, .codeChanged) || trace[$0].resetsRow
     }
     for positions in decisive.grouped(by: { trace[$0].verb }) { kept.formUnion(positions.prefix(3)) }
     // Keep the last lock acquisition: if a lock is never released, it is that one.

@@ -42,6 +42,8 @@ public enum TracePrinter: Sendable {
     let verb: TraceEvent.Verb
     let actor: String
     let key: String
+    let isInMemory: Bool
+    let isCommit: Bool
     private(set) var subject = ""
     private(set) var detail = ""
     private(set) var number: UInt64 = 0
@@ -50,6 +52,8 @@ public enum TracePrinter: Sendable {
 
     init(_ event: TraceEvent, _ printer: TracePrinter) {
       (verb, actor, key) = (event.verb, event.actor, event.key ?? "")
+      isInMemory = event.isRowInMemory
+      isCommit = event.commitsStagedRow
       switch event.subject {
       case .name(let name): subject = name
       case .message(let message): subject = "\(printer.noun(for: message)) from \(message.from) to \(message.to)"
@@ -59,6 +63,7 @@ public enum TracePrinter: Sendable {
       switch event.detail {
       case .number(let value): number = value
       case .duration(let duration): detail = duration.written
+      case .failure(.conflict) where event.isRowInNode: detail = "the guard refused it"
       case .failure(let reason): detail = Self.text(of: reason, printer)
       case .repeated(let count, let isForgotten):
         detail = ": \(Self.ordinal(count)) time" + (isForgotten ? " (key forgotten)" : "")
@@ -105,14 +110,20 @@ extension TracePrinter.Parts {
     case .checkpointed: "checkpoints \(key)"
     case .rewound: "rolls back to its last checkpoint"
     case .readTable: "reads \(number == 0 ? "the empty" : "snapshot \(number) of") \(subject)"
-    case .wrote: "writes \(subject) for \(key)\(detail)"
+    case .wrote: "\(isCommit ? "commits" : "writes") \(subject) for \(key)\(detail)"
     case .sent: "has sent \(subject) for \(key)\(detail)"
     case .published: "has published \(subject) for \(key)\(detail)"
     // An external node without steps has one effect, which has the node's name.
     case .did: "\(subject == actor.withoutInstance ? "handles the call" : performs(subject)) for \(key)\(detail)"
     case .deduplicated: "detects a duplicate and skips \(subject)" + (key.isEmpty ? "" : " for \(key)")
     case .outdated: "rejects a stale version of \(subject)"
-    case .movedRow: "sets \(subject) for \(key) to \(detail)"
+    case .movedRow where isCommit: "commits \(subject) for \(key)" + (detail.isEmpty ? "" : ": \(detail)")
+    case .movedRow: rowWrite + (isInMemory ? ", in memory" : "")
+    case .stagedRow: "\(rowWrite), not committed yet"
+    case .rowRolledBack: "rolls \(subject) for \(key) back to \(detail)"
+    case .rowLost: "loses \(subject) for \(key), which was only in memory"
+    case .rowExpired: "forgets \(subject) for \(key): it expires \(detail) after its last write"
+    case .windowClosed: "forgets \(subject) for \(key): its \(detail) window has closed"
     case .rowCreated: "has \(subject) for \(key): \(detail)"
     case .rowAged: "has \(subject) for \(key) unchanged for \(detail)"
     case .scanned: "scans \(subject), and selects \(counted(Int(clamping: number), "row"))"
@@ -167,6 +178,11 @@ extension TracePrinter.Parts {
     case .passedOver: "skips \(key): \(subject) has no stored offset and starts at the latest record"
     case .suspended: "has no attempt left at \(subject), and waits for a person"
     case .outputAborted: "loses the output of its checkpoint: the transaction has timed out"
+    case .skippedRecord: "skips \(key) of \(subject) after its error"
+    case .skippedUnprocessed: "skips \(key) of \(subject) unprocessed: an earlier record of its poll has failed"
+    case .requeued: "gets \(key) back from \(subject), which shuts down"
+    case .storedUncommitted: "has a record for \(key) that is not committed yet"
+    case .abandoned: "leaves the open run of \(key) in its journal, and does not resume it"
     case .shed: "is at its limit, and refuses \(key)"
     case .breakerOpened: "opens its breaker for \(subject)"
     case .breakerClosed: "closes its breaker for \(subject)"
@@ -237,6 +253,10 @@ extension TracePrinter.Parts {
       .resumed: "goes on as if nothing had happened", .accepting: "takes work again",
     ]
     return phrases[verb]
+  }
+
+  private var rowWrite: String {
+    detail.isEmpty ? "writes \(subject) for \(key)" : "sets \(subject) for \(key) to \(detail)"
   }
 
   private var heldWork: String { (key.isEmpty ? "arriving work" : key) + (subject.isEmpty ? "" : " at \(subject)") }

@@ -8,9 +8,11 @@ import Screen
 import Stepping
 
 /// A fix on the screen, in the place of the story that it ends. The lab's own design, session and file stay as they
-/// are, so leaving it costs nothing.
+/// are, so leaving it costs nothing. A `DefaultRun` is shown in the same way.
 struct FixPreview: Sendable {
-  fileprivate var fix: TriedFix
+  /// Nil if there is nothing to write.
+  fileprivate let edit: DesignEdit?
+  @Boxed fileprivate var session: LabSession
   /// The lab on the edited design. Always one element: a struct cannot contain itself.
   fileprivate var labs: [AppState]
   /// False while the user looks at the story without the fix.
@@ -24,8 +26,8 @@ struct FixPreview: Sendable {
 
   fileprivate mutating func handle(_ event: AppEvent) {
     for case .go(let step) in update(&labs[0], event) {
-      fix.session.go(to: step)
-      _ = update(&labs[0], .session(fix.session.history, fix.session.moment))
+      session.go(to: step)
+      _ = update(&labs[0], .session(session.history, session.moment))
     }
   }
 }
@@ -34,7 +36,7 @@ extension AppState {
   private static let diffKey = Key.character("a")
 
   /// The edit of the preview; nil without one.
-  public var previewedEdit: DesignEdit? { fixPreview?.fix.edit }
+  public var previewedEdit: DesignEdit? { fixPreview?.edit }
 
   public var isFixChecked: Bool { fixTally != nil }
 
@@ -72,19 +74,30 @@ extension AppState {
       notice = "a fix was found for the run that you have left; \(keys.keyName(of: .open)) on its story shows it"
       return
     }
+    preview(fix.session, telling: fix.course, as: ShownFix(fix, of: self), edit: fix.edit)
+  }
+
+  mutating func preview(_ run: DefaultRun) {
+    guard problems.selected?.problem?.harmfulDefault?.settings == run.settings, layers.isEmpty else { return }
+    preview(run.session, telling: run.explanation, as: ShownFix(run, of: self), edit: nil)
+  }
+
+  private mutating func preview(
+    _ session: LabSession, telling story: Explanation?, as shown: ShownFix, edit: DesignEdit?
+  ) {
     split = nil
     playback.isPlaying = false
-    var lab = following(fix.session.graph, history: fix.session.history, moment: fix.session.moment)
-    lab.shownFix = ShownFix(fix, of: self)
+    var lab = following(session.graph, history: session.history, moment: session.moment)
+    lab.shownFix = shown
     lab.lesson = nil
     lab.layers = []
     lab.whatIf.isOpen = false
     lab.isEnlarged = false
     lab.switchView(to: view == .load ? .load : .run)
     lab.focus(on: .story)
-    lab.panes.story.show(fix.course.map(DockedExplanation.init))
+    lab.panes.story.show(story.map(DockedExplanation.init))
     lab.refreshDrawing()
-    fixPreview = FixPreview(fix: fix, labs: [lab])
+    fixPreview = FixPreview(edit: edit, session: session, labs: [lab])
     fixTally = nil
   }
 
@@ -109,13 +122,13 @@ extension AppState {
       fixPreview = nil
     } else if action == .nextPane || action == .open && !preview.isShown {
       fixPreview?.isShown.toggle()
-    } else if action == .open, writesFixAtOnce {
-      return [.change(.write(preview.fix.edit))]
+    } else if action == .open, writesFixAtOnce, let edit = preview.edit {
+      return [.change(.write(edit))]
     } else if let action, FixPreview.actions.contains(action) {
       guard preview.isShown else { return nil }
       fixPreview?.handle(.input(.key(key)))
     } else if action == .open || key == Self.diffKey {
-      review(preview.fix.edit)
+      if let edit = preview.edit { review(edit) }
     } else {
       if ![nil, .redraw, .suspend, .quitKeepingScreen].contains(action) { fixPreview = nil }
       return nil
@@ -150,10 +163,11 @@ extension AppState {
     func key(_ action: Action) -> Key? { keys.binding(of: action)?.keys.first }
     let isShown = fixPreview?.isShown != false
     let write = !writesFixAtOnce ? "show the diff" : width < 80 ? "write it" : "write it and go on"
+    let isFix = (fixPreview?.labs[0].shownFix ?? shownFix)?.realDefault == nil
+    let sides = isFix ? ("without the fix", "with the fix") : ("the warning", "its run")
     let all: [(Key?, String)] = [
-      (isShown ? key(.open) : nil, write), (.escape, "back"),
-      (key(.nextPane), isShown ? "without the fix" : "with the fix"), (Self.diffKey, "diff"), (key(.right), "step"),
-      (key(.playPause), "play"),
+      (isShown && isFix ? key(.open) : nil, write), (.escape, "back"), (key(.nextPane), isShown ? sides.0 : sides.1),
+      (isFix ? Self.diffKey : nil, "diff"), (key(.right), "step"), (key(.playPause), "play"),
     ]
     return all.compactMap { key, name in key.map { ($0, KeyBar.Hint(key: hintName(of: $0), name: name)) } }
   }

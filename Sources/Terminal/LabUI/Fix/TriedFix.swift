@@ -43,16 +43,20 @@ public struct TriedFix: Sendable {
 
 /// What the screen of the edited design says about its edit.
 struct ShownFix: Sendable {
-  let title: String
+  /// Nil keeps the story's own.
+  let title: String?
   let obstacle: String?
   /// The edit and what it replaces, the longest form first.
   let descriptions: [[StyledLine]]
   let places: [String]
   /// Those of the design without the edit, which stay on the screen.
   let runs: RunList
+  /// Set if the edit is no fix, but the default of a real client: `await: false`.
+  let realDefault: String?
 
   init(_ fix: TriedFix, of lab: AppState) {
     obstacle = fix.obstacle
+    realDefault = nil
     places = fix.edit.places
     runs = RunList(lab)
     let old = lab.explainedAnomaly?.failure

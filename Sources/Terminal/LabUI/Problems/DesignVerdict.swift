@@ -19,6 +19,11 @@ extension AppState {
     let forms = [word + count, word].map {
       whatIf.hasEdits ? StyledLine("on disk \($0)", Style(.muted)) : StyledLine($0, own.style)
     }
+    if let realDefault = shownFix?.realDefault {
+      var long = forms[0]
+      long.append(", shown with \(realDefault)", Style(.warning, bold: true))
+      return [long] + ["with \(realDefault)", "with a default"].map { StyledLine($0, Style(.warning, bold: true)) }
+    }
     guard shownFix != nil || whatIf.hasEdits else { return forms }
     let edited = shownFix == nil ? problems.tally : fixTally
     let change = shownFix == nil ? "your edits" : "this fix"

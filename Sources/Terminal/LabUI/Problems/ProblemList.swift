@@ -70,8 +70,9 @@ public struct ProblemList: Sendable {
     all = (former.map { endings(from: $0, to: now) } ?? []) + all
     if !hasError {
       let isClean = proven.isEmpty && gaps.isEmpty
-      all.insert(
-        ProblemRow(.verdict, isClean ? .holds : .open, isClean ? "no checked run fails" : "no error was found"), at: 0)
+      let failsWithDefault = all.contains { $0.problem?.harmfulDefault != nil }
+      let clean = failsWithDefault ? "passes as written" : "no checked run fails"
+      all.insert(ProblemRow(.verdict, isClean ? .holds : .open, isClean ? clean : "no error was found"), at: 0)
     }
     replace(rows: all + gaps, of: report)
     status = .finished

@@ -76,7 +76,7 @@ struct StoryPane {
   private mutating func tell(_ fix: ShownFix) {
     if let story = lab.panes.story.why?.story { tell(story) }
     if let obstacle = fix.obstacle { add("This run cannot be repeated with the fix: \(obstacle).", Style(.warning)) }
-    title = fix.title
+    title = fix.title ?? title
     endings = fix.descriptions
   }
 
@@ -116,6 +116,7 @@ struct StoryPane {
     case .problem(let problem, let position):
       add(problem)
       offer = position == nil ? nil : ("find a fix", .command(.findFix))
+      if problem.harmfulDefault?.run != nil { offer = ("show its run", .command(.runDefault)) }
     }
   }
 

@@ -1,0 +1,77 @@
+import GraphFile
+import Primitives
+
+/// Finds the open defaults with which a design fails, in few trials.
+///
+/// Keys are tried apart, because one default can hide another's harm: a reader that skips a record never repeats it.
+/// All nodes share the trial of a key until that fails. A last trial has all defaults that were harmless so far.
+struct DefaultSearch: Sendable {
+  private(set) var harmful: [(defaults: [OpenDefault], failure: DefaultTrial.Failure)] = []
+  private(set) var unfinished: [OpenDefault] = []
+  private(set) var harmless: [OpenDefault] = []
+  /// False once `harmless` comes from more than one trial.
+  private var haveRunTogether = true
+  private let trial: DefaultTrial
+
+  init(_ defaults: [OpenDefault], _ trial: DefaultTrial, crew: any Crew) {
+    self.trial = trial
+    let groups = defaults.grouped(by: \.key)
+    for part in crew.map(groups.count, { DefaultSearch(ofOneKey: groups[$0], trial) }) {
+      harmful += part.harmful
+      unfinished += part.unfinished
+      addHarmless(part.harmless)
+      haveRunTogether = haveRunTogether && part.haveRunTogether
+    }
+    if !haveRunTogether { tryTogether() }
+  }
+
+  private init(ofOneKey defaults: [OpenDefault], _ trial: DefaultTrial) {
+    self.trial = trial
+    var rest: [OpenDefault] = []
+    for open in defaults {
+      switch open.key == .poll ? trial.outcome(ofFullPoll: open) : .passes {
+      case .fails(let failure): harmful.append(([open], failure))
+      case .passes: rest.append(open)
+      case .unfinished:
+        unfinished.append(open)
+        rest.append(open)
+      }
+    }
+    if !rest.isEmpty { bisect(rest) }
+  }
+
+  private mutating func addHarmless(_ defaults: [OpenDefault]) {
+    if !harmless.isEmpty, !defaults.isEmpty { haveRunTogether = false }
+    harmless += defaults
+  }
+
+  private mutating func bisect(_ defaults: [OpenDefault]) {
+    switch trial.outcome(with: defaults) {
+    case .passes: addHarmless(defaults)
+    case .unfinished: unfinished += defaults
+    case .fails(let failure) where defaults.count == 1: harmful.append((defaults, failure))
+    case .fails:
+      bisect(Array(defaults[..<(defaults.count / 2)]))
+      bisect(Array(defaults[(defaults.count / 2)...]))
+    }
+  }
+
+  private mutating func tryTogether() {
+    while harmless.count > 1 {
+      switch trial.outcome(with: harmless) {
+      case .passes: return
+      case .unfinished: unfinished += exchange(&harmless, with: [])
+      case .fails(var failure):
+        var needed = harmless
+        for open in harmless where needed.count > 1 {
+          let others = needed.filter { $0 != open }
+          guard case .fails(let remaining) = trial.outcome(with: others) else { continue }
+          needed = others
+          failure = remaining
+        }
+        harmful.append((needed, failure))
+        harmless.removeAll(where: needed.contains)
+      }
+    }
+  }
+}

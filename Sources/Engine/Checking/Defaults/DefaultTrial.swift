@@ -1,0 +1,146 @@
+import DesignRules
+import Documents
+import GraphFile
+import LabEngine
+import Primitives
+import ProgressGraph
+import Results
+import Searching
+import Synchronization
+import Text
+import Tracing
+
+/// Checks a design with some of its open defaults, up to the first failure that the design itself does not have.
+final class DefaultTrial: Sendable {
+  struct Failure: Sendable {
+    /// What goes wrong, as a clause.
+    var harm: String
+    var run: RunSpecification?
+    var violation: ViolationReport?
+  }
+
+  enum Outcome: Sendable {
+    case passes
+    indirect case fails(Failure)
+    case unfinished
+  }
+
+  /// The rule counts every call at its timeout, which 500 calls in a row do not take. A `BacklogRun` decides instead.
+  private static let slowWorkCode = "HW106"
+
+  private let loaded: LoadedGraph
+  private let original: GraphReport
+  private let options: CheckOptions
+  private let pace: @Sendable () -> Pace
+
+  init(
+    of loaded: LoadedGraph, after original: GraphReport, _ checked: CheckOptions, pace: @escaping @Sendable () -> Pace
+  ) {
+    var options = checked
+    options.isTraced = false
+    options.notesWays = false
+    // No command repeats an interleaving.
+    options.isExhaustive = false
+    self.loaded = loaded
+    self.original = original
+    self.options = options
+    self.pace = pace
+  }
+
+  func outcome(with defaults: [OpenDefault]) -> Outcome {
+    guard pace() == .goOn, let edited = loaded.running(with: defaults) else { return .unfinished }
+    let hasFailed = Atomic(false)
+    var observer = FindingsObserver { found in
+      if found.contains(where: self.isNew) { hasFailed.store(true, ordering: .relaxed) }
+    }
+    observer.beforeSearch = { report in
+      if self.failedScenario(in: report) != nil { hasFailed.store(true, ordering: .relaxed) }
+    }
+    // On one thread, so that the first failure is the same for any number of jobs.
+    let report = Lab.check(edited, options, onFindings: observer) { _ in
+      hasFailed.load(ordering: .relaxed) ? .stop : self.pace()
+    }
+    if let found = report.search?.violations.filter(isNew).min(by: { $0.cause < $1.cause }) {
+      return .fails(failure(of: outlastingProducer(found, defaults, in: edited) ?? found))
+    }
+    if let failure = failedScenario(in: report) { return .fails(failure) }
+    guard !report.isOpen else { return .unfinished }
+    return brokenRule(in: report).map(Outcome.fails) ?? .passes
+  }
+
+  /// The search has too few requests to fill a poll.
+  func outcome(ofFullPoll open: OpenDefault) -> Outcome {
+    guard pace() == .goOn, let edited = loaded.running(with: [open]), let graph = edited.graph else {
+      return .unfinished
+    }
+    let slow = RuleBook.judge(graph, options.rules ?? RuleOptions()).filter {
+      $0.code == Self.slowWorkCode && $0.because == nil
+    }
+    var result = Outcome.passes
+    for channel in open.channels where slow.contains(where: { $0.subject == graph[channel].name }) {
+      switch BacklogRun(loaded: edited, node: open.node, channel: channel, options: options.run).outcome(pace: pace) {
+      case .fails(let failure): return .fails(failure)
+      case .unfinished: result = .unfinished
+      case .passes: break
+      }
+    }
+    return result
+  }
+
+  /// A known failure is new if it takes a milder fault than before.
+  private func isNew(_ violation: ViolationReport) -> Bool {
+    let known = original.search?.violations ?? []
+    return !violation.isDeclared && !known.contains { $0.isSameFailure(as: violation) && $0.cause <= violation.cause }
+  }
+
+  /// The same loss after an outage that makes the producer give up. A live one would repeat a single dropped message.
+  private func outlastingProducer(_ found: ViolationReport, _ defaults: [OpenDefault], in edited: LoadedGraph)
+    -> ViolationReport?
+  {
+    guard let graph = edited.graph, defaults.count == 1,
+      let site = defaults[0].sites.first(where: { $0.channel.map { graph[$0].name } == found.subject }),
+      let limit = site.real.givesUpAfter
+    else { return nil }
+    let outage: YamlValue = ["down": .string(found.subject), "at": "0s", "for": .word((limit * 2).written)]
+    guard case .success(let fault) = GraphReader.decodeFault(outage.text(isJSON: false), in: graph) else { return nil }
+    var longer = found
+    longer.faults = [FaultText(graph: graph).named(fault)]
+    guard let plan = Lab.plan(of: longer, in: edited) else { return nil }
+    let seeded = RunOptions(seed: found.seed ?? options.run.seed, logs: options.run.logs)
+    let run = Lab.run(edited, plan, seeded, isTold: false) { _ in pace() }.scenarios.first
+    guard let run, run.failures.contains(found.failure) else { return nil }
+    longer.steps = run.steps
+    return longer
+  }
+
+  private func failure(of found: ViolationReport) -> Failure {
+    let broken = found.expectations.isEmpty ? "" : ", which breaks \(list(found.expectations))"
+    return Failure(
+      harm: "a run shows \(found.code.rawValue) of \(list([found.subject]))\(broken)", run: RunSpecification(found),
+      violation: found)
+  }
+
+  /// A scenario describes the design as written. Other counts, or a fault that no longer strikes, are no harm.
+  private func failedScenario(in report: GraphReport) -> Failure? {
+    for (before, after) in zip(original.scenarios, report.scenarios) where !after.passed && after.isComplete {
+      let broken = after.violated.filter { !before.violated.contains($0) }
+      let undone = after.mismatches.first { before.passed && $0.key == "result" && $0.declared == "done" }
+      let harm = broken.isEmpty ? undone.map { "ends as `\($0.actual)`" } : "breaks \(list(broken))"
+      if let harm { return Failure(harm: "scenario \(list([after.name])) \(harm)", run: RunSpecification(after)) }
+    }
+    return nil
+  }
+
+  private func brokenRule(in report: GraphReport) -> Failure? {
+    let errors = report.findings.filter { $0.severity == .error && !$0.isSuppressed }
+    let new = errors.first { finding in
+      let isKnown = original.findings.contains {
+        $0.code == finding.code && $0.subject == finding.subject && $0.severity == .error
+      }
+      return !isKnown && finding.code != Self.slowWorkCode && RuleBook.guide(to: finding.code) != nil
+    }
+    return new.map { Failure(harm: "rule \($0.code) fails, although no run did: \($0.message)") }
+  }
+
+  private func list(_ names: [String]) -> String { enumerated(names.map { "`\(clipped($0))`" }, limit: 3) }
+}

@@ -1,0 +1,28 @@
+import Checking
+import DesignRules
+import LabEngine
+import Primitives
+import Reporting
+import Results
+
+/// How `check` and `merge` try the defaults of real clients.
+extension GraphReport {
+  /// - Parameter acceptsFailures: true while a baseline is written, with which the design will pass.
+  mutating func tryDefaultsAfterPass(
+    of loaded: LoadedGraph, _ options: CheckOptions, known: Baseline?, acceptsFailures: Bool = false, crew: any Crew,
+    pace: @escaping @Sendable () -> Pace
+  ) {
+    guard acceptsFailures || verdict(failOn: .error) == .pass else { return }
+    let count = findings.count
+    tryDefaults(of: loaded, options, crew: crew, pace: pace)
+    if findings.count > count { known?.markKnown(in: &self) }
+  }
+}
+
+extension RuleOptions {
+  /// True if the exit code depends on the trials of defaults.
+  func failsOnDefaults(failOn: Severity) -> Bool {
+    let warning = Finding("", "", at: .path([]), code: RuleBook.clientDefaultCode, grade: .warning)
+    return failOn <= .warning || regraded(warning)?.grade == .error
+  }
+}

@@ -1,0 +1,130 @@
+import Checking
+import DesignRules
+import LabEngine
+import LabTesting
+import ProgressGraph
+import Results
+import Testing
+import Tracing
+
+/// Method: a design that passes is checked with the defaults of its real clients. The cases are model-labelled.
+@Suite struct DefaultTrialTests {
+  private static let options = CheckOptions(run: RunOptions(logs: .ideal), rules: RuleOptions())
+  private static let publisher = "11-publisher-without-confirms"
+  private static let slowPoll = "01-poll-outlasts-its-interval"
+
+  private func fixture(_ name: String) throws -> String {
+    try #require(TextFile.read(Repository.path("Tests/Fixtures/assumed/\(name).yaml")))
+  }
+
+  private func load(_ text: String) -> LoadedGraph { Lab.load(Array(text.utf8), file: "a.yaml") }
+
+  private func check(_ text: String, pace: Pace = .goOn) throws -> GraphReport {
+    var report = Lab.check(load(text), Self.options)
+    try #require(report.verdict(failOn: .error) == .pass, "\(report.problems.map(\.code))")
+    report.tryDefaults(of: load(text), Self.options) { pace }
+    #expect(report.verdict(failOn: .error) == .pass)
+    return report
+  }
+
+  /// One string for each warning.
+  private func warnings(_ text: String) throws -> [String] {
+    let report = try check(text)
+    #expect(report.untriedDefaults == nil)
+    return report.problems.compactMap(\.harmfulDefault).map { harm in
+      harm.settings.map { "\($0.node).\($0.key)" }.joined(separator: " ")
+    }
+  }
+
+  @Test(arguments: [
+    ("03-worker-has-threads", "worker.concurrency", "ack: after", "ack: after\n    concurrency: 1"),
+    ("04-library-skips-a-failed-batch", "billing.on_error", "trigger: rides", "trigger: {rides: {on_error: retry}}"),
+    ("05-rejected-message-is-overtaken", "shelf.on_error", "trigger: prices", "trigger: {prices: {on_error: retry}}"),
+    (publisher, "shop.await", "send: mails", "send: mails, await: true"),
+    ("12-producer-only-buffers", "shop.await", "publish: mails", "publish: mails, await: true"),
+    ("13-start-without-an-id", "checkout.dedup_window", "engine: dbos", "engine: dbos, dedup_window: forever"),
+    ("14-nothing-resumes-the-thread", "support.on_restart", "    do:", "    on_restart: resume\n    do:"),
+    ("15-reader-sees-aborted-output", "books.isolation", "r: fares", "r: {fares: {isolation: read_committed}}"),
+  ])
+  func `a harmful default has a run that fails, until its key is stated`(
+    name: String, setting: String, open: String, stated: String
+  ) throws {
+    let text = try fixture(name)
+    let harms = try check(text).problems.compactMap(\.harmfulDefault)
+    try #require(harms.map { $0.settings.map(\.written) } == [["\(setting)=default"]])
+    let edited = try #require(load(text).withRealDefaults(harms[0].settings))
+    let violation = try #require(harms[0].violation)
+    let plan = try #require(Lab.plan(of: violation, in: edited))
+    #expect(Lab.run(edited, plan, Self.options.run).verdict(failOn: .error) == .fail)
+    #expect(try warnings(text.replacing(open, with: stated)) == [])
+  }
+
+  @Test func `the run of a producer that buffers outlasts its own retries`() throws {
+    let harm = try check(fixture("12-producer-only-buffers")).harmfulDefaults?.first
+    #expect(harm?.violation?.cause == .longOutage)
+  }
+
+  /// 500 records fit into five minutes at up to 600 ms each.
+  @Test(arguments: [
+    ("2s", "2s", true), ("2s", "700ms", true), ("2s", "500ms", false),
+    ("trigger: orders", "trigger: {orders: {batch: 100}}", false), ("dlq:", "max_hold: 30m, dlq:", false),
+  ])
+  func `a poll warns if it outlasts its hold`(old: String, new: String, warns: Bool) throws {
+    #expect(try warnings(fixture(Self.slowPoll).replacing(old, with: new)) == (warns ? ["billing.batch"] : []))
+  }
+
+  @Test(arguments: ["earliest", "latest"])
+  func `a poll of calls takes their time, not their timeouts`(start: String) throws {
+    let quick = try fixture("02-quick-poll-is-sound").replacing("earliest", with: start)
+    #expect(try warnings(quick) == [])
+    #expect(try warnings(quick.replacing("pay: {", with: "pay: {latency: 800ms, ")) == ["billing.batch"])
+  }
+
+  @Test func `each node has its own warning, whatever aliases it shares`() throws {
+    let text = """
+      channels: {mails: {product: rabbitmq, counts: all, dlq: true, redrive: ops}}
+      nodes:
+        web: {kind: client, do: [{call: shop}]}
+        app: {kind: client, do: [{call: store}]}
+        shop: {do: &steps [{send: mails}]}
+        store: {do: *steps}
+        mailer: {trigger: mails, do: [{effect: receipt, key: order_id}]}
+      expect: {once: [receipt]}
+      """
+    #expect(try warnings(text) == ["shop.await", "store.await"])
+    let edited = load(text).withRealDefaults([DefaultName(node: "shop", key: "await")])
+    #expect(edited?.openDefaultNames.map(\.node) == ["store"])
+  }
+
+  @Test(arguments: [
+    "trigger: a, do: [{effect: e}]", "trigger: [b, a], do: [{effect: e}]", "trigger: a, ack: before, do: [{effect: e}]",
+    "trigger: [{a: {commit: batch}}, b], do: [{effect: e}]", "trigger: {a: {partial: all}}, do: [{effect: e}]",
+    "handlers: {a: [{effect: e}], b: [{effect: f}]}", "trigger: a, do: [{effect: e, undo: {publish: b}}]",
+  ])
+  func `every form of a node takes its defaults`(node: String) throws {
+    let loaded = load("channels: {a: {product: kafka}, b: {product: kafka}}\nnodes: {n: {\(node)}}")
+    #expect(loaded.openDefaultNames.contains(DefaultName(node: "n", key: "batch")))
+    let edited = try #require(loaded.withRealDefaults(loaded.openDefaultNames))
+    #expect(edited.graph != nil && edited.openDefaultNames.isEmpty, "\(edited.diagnostics)")
+  }
+
+  @Test(arguments: ["sidekiq", "solid_queue"])
+  func `an orderly stop requeues a job that outlasts its grace`(product: String) {
+    let text = """
+      channels: {exports: {product: \(product), redrive: ops}}
+      nodes:
+        web: {kind: client, do: [{send: exports}]}
+        worker: {trigger: exports, do: [{effect: mail}, {compute: archive, takes: 2m}, {effect: upload}]}
+      expect: {once: [], eventually: [], all_or_none: []}
+      scenarios:
+        release: {faults: [{deploy: worker, at: 10s, grace: 25s}], result: done, effects: {mail: 2, upload: 1}}
+      """
+    #expect(Lab.check(load(text), CheckOptions(run: Self.options.run, faults: 0)).scenarios.map(\.passed) == [true])
+  }
+
+  @Test func `a trial that is stopped leaves its assumption and a note`() throws {
+    let report = try check(fixture(Self.publisher), pace: .stop)
+    #expect(report.assumptions(failOn: .error) == ["`shop` waits for the broker to confirm a send"])
+    #expect(report.problems.filter { $0.code == "HW115" }.map(\.severity) == [.note])
+  }
+}

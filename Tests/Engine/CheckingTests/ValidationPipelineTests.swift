@@ -1,0 +1,56 @@
+import Checking
+import EngineTesting
+import LabEngine
+import LabTesting
+import ProgressGraph
+import Results
+import Testing
+
+/// The stream jobs in `Tests/Fixtures/applications` show the defects of a count and a window, and pass once repaired.
+@Suite struct ValidationPipelineTests {
+  private static let bothDecisions = "exclusive validated, failed"
+
+  @Test(arguments: ["{crash: tally, after: passes}", "{crash: inventory, after: work}"])
+  func `a pass that is counted twice validates a failed order`(fault: String) throws {
+    let design = try text(of: "validation", fraudSays: "fail")
+    #expect(try !JudgedRun(design).violated.contains(Self.bothDecisions))
+    #expect(try JudgedRun(design, fault).violated.contains(Self.bothDecisions))
+    #expect(try JudgedRun(text(of: "validation-repaired", fraudSays: "fail"), fault).violated == [])
+  }
+
+  @Test(arguments: [("inventory", "6m", ["ends status"]), ("inventory", "4m", []), ("tally", "6m", [])])
+  func `a check that is down for longer than the window leaves the order undecided`(
+    node: String, length: String, violated: [String]
+  ) throws {
+    let fault = "{crash: \(node), before: work, restart: \(length)}"
+    #expect(try JudgedRun(text(of: "validation", fraudSays: "pass"), fault).violated == violated)
+    #expect(try JudgedRun(text(of: "validation-repaired", fraudSays: "pass"), fault).violated == [])
+  }
+
+  @Test func `the repaired pipeline passes without a warning`() throws {
+    #expect(try check(text(of: "validation-repaired")).verdict(failOn: .warning) == .pass)
+  }
+
+  @Test(arguments: [
+    ("expires: 1d", "expires: 5m", AnomalyCode.stuck),
+    ("guarantee: exactly_once\n    handlers:", "handlers:", .diverge),
+    ("to: released", "to: reserved", .state),
+  ])
+  func `a regression fails the repaired pipeline`(old: String, new: String, code: AnomalyCode) throws {
+    let report = try check(text(of: "validation-repaired").replacing(old, with: new))
+    #expect(try #require(report.search).violations.contains { $0.code == code })
+  }
+
+  private func text(of name: String) throws -> String {
+    try #require(TextFile.read(Repository.path("Tests/Fixtures/applications/\(name).yaml")))
+  }
+
+  /// The design with one result in both branches of the fraud check.
+  private func text(of name: String, fraudSays result: String) throws -> String {
+    try text(of: name).replacing(/(fine|over): .*/) { "\($0.1): [{publish: checks, event: \(result)}]" }
+  }
+
+  private func check(_ text: String) throws -> GraphReport {
+    Lab.check(try graph(text).loaded, CheckOptions(run: RunOptions(logs: .ideal)))
+  }
+}

@@ -1,0 +1,77 @@
+import Checking
+import Diagnostics
+import LabEngine
+import Results
+import Testing
+import Tracing
+
+/// What a crash and the passing of time do to a row in each place (docs/runtime.md#rows-in-a-node).
+///
+/// Method: each design performs the effect `hit` when its row has a certain state, and a test counts those in one run.
+@Suite struct RowStorageTests {
+  private func hits(_ design: String, load: String = "1", faults: String = "") throws -> Int {
+    let text = design + "\nscenarios: {it: {load: \(load), faults: [\(faults)]}}"
+    let loaded = Lab.load(Array(text.utf8), file: "design.yaml")
+    let plan = try #require(loaded.graph.flatMap { Lab.plan($0, scenario: "it", faults: []) }, "\(loaded.diagnostics)")
+    let run = try #require(Lab.run(loaded, plan, RunOptions(logs: .ideal)).scenarios.first)
+    return run.trace.count { $0.verb == .did && $0.subject == .name("hit") }
+  }
+
+  private static let count = "{write: n, add: 1}, {read: n, is: {2: [{effect: hit}]}}"
+
+  @Test(arguments: [
+    ("state: rewound", "{crash: job, after: work}", 0), ("state: kept", "{crash: job, after: work}", 1),
+    ("state: kept, work: idempotent", "{crash: job, after: work}", 0),
+    ("state: kept, work: transactional", "{crash: job, after: work}", 0),
+    ("state: rewound", "{duplicate: votes}", 1), ("work: idempotent", "{duplicate: votes}", 0),
+  ])
+  func `a job counts a record twice only if nothing protects its state`(_ keys: String, _ fault: String, _ twice: Int)
+    throws
+  {
+    let design = """
+      rows: {n: {by: id, range: [0, 2], in: job}}
+      nodes:
+        web: {kind: client, do: [{publish: votes}]}
+        job: {kind: stream, \(keys), trigger: votes, do: [\(Self.count)]}
+      """
+    #expect(try hits(design, faults: fault) == twice)
+  }
+
+  @Test(arguments: [("in: actor", 0), ("initial: 0", 1)])
+  func `a replay repeats a write to the database, and none to the journal`(_ place: String, _ twice: Int) throws {
+    let design = """
+      rows: {n: {by: id, range: [0, 2], \(place)}}
+      nodes: {actor: {work: durable, do: [\(Self.count)]}}
+      """
+    #expect(try hits(design, faults: "{crash: actor, during: n}") == twice)
+  }
+
+  @Test(arguments: [
+    ("in: api, memory: true", "", 1), ("in: api, memory: true", "{crash: api, at: 30s}", 2),
+    ("in: api, memory: true, expires: 59s", "", 2), ("in: api, memory: true, expires: 61s", "", 1),
+    ("expires: 59s", "", 2), ("expires: 61s", "{crash: api, at: 30s}", 1),
+  ])
+  func `a marker lasts until it expires or its memory is lost`(_ place: String, _ fault: String, _ misses: Int) throws {
+    let design = """
+      rows: {seen: {by: id, \(place)}}
+      nodes: {api: {do: [{read: seen, missing: [{effect: hit}, {write: seen}]}]}}
+      """
+    #expect(try hits(design, load: "{count: 2, every: 1m, same: [id]}", faults: fault) == misses)
+  }
+
+  private static let join = """
+    rows: {n: {by: id, range: [0, 2], in: job, expires: 5m}}
+    nodes:
+      web: {kind: client, do: [{publish: orders}]}
+      bank: {trigger: orders, do: [{publish: payments}]}
+      job: {kind: stream, trigger: [orders, payments], do: [\(count)]}
+    """
+
+  @Test(arguments: [
+    ("{down: job, for: 1h}", 4), ("{pause: job, at: 0s, for: 1h}", 4), ("{crash: job, after: work, restart: 1h}", 4),
+    ("{down: bank, for: 3m}", 4), ("{down: bank, for: 12m}", 3), ("{down: bank, for: 1h}", 0),
+  ])
+  func `only the outage of a producer closes a window`(_ fault: String, _ joined: Int) throws {
+    #expect(try hits(Self.join, load: "{count: 4, every: 10m}", faults: fault) == joined)
+  }
+}

@@ -1,0 +1,94 @@
+import LabTesting
+import MachineContract
+import Primitives
+import ProgressGraph
+
+/// Splits the run of a random job into the timing that the reference may know, and the rows that it must compute.
+struct JobHistory {
+  private struct OpenWork {
+    var record: ReferenceJob.Record
+    /// The reads, writes and commits that it has got through.
+    var operations: Set<StepID> = []
+  }
+
+  private(set) var events: [ReferenceJob.Event] = []
+  private(set) var lastingWrites: [ReferenceJob.RowKey: [RandomJob.Value]] = [:]
+  private(set) var memory: [ReferenceJob.RowKey: RandomJob.Value] = [:]
+  private(set) var crashes = 0
+  private(set) var hasClosedWindow = false
+  /// By the id of the message.
+  private var records: [UInt64: ReferenceJob.Record] = [:]
+  private var open: [OpenWork] = []
+
+  init(_ trace: RunTrace, of job: RandomJob) {
+    let graph = trace.design.graph
+    let publications = graph.stepIDs.filter { graph[$0].verb.output != nil }
+    for (position, entry) in trace.entries.enumerated() {
+      if case .crashed = entry { crash() }
+      guard case .observed(.work(let event), _, let time) = entry else { continue }
+      switch event {
+      case .effect(let effect):
+        guard let message = effect.record, let number = publications.firstIndex(of: effect.step) else { break }
+        let record = ReferenceJob.Record(request: effect.unit.root, event: number)
+        records[message] = record
+        events.append(.appended(record, milliseconds: Int(time.microseconds / 1_000)))
+      case .row(let access): read(access, of: job, in: graph)
+      case .checkpointStored: events.append(.checkpoint)
+      default: readProgress(event, isCutOff: trace.crashPoints.contains(position), in: graph)
+      }
+    }
+  }
+
+  /// Empty if the reference, given this job and the same timing, comes to the same rows.
+  func differences(from job: RandomJob) -> [String] {
+    let reference = ReferenceJob(job, following: events)
+    var lines = reference.problems
+    for key in Set(lastingWrites.keys).union(reference.lastingWrites.keys) {
+      let (found, expected) = (lastingWrites[key] ?? [], reference.lastingWrites[key] ?? [])
+      if found != expected { lines.append("\(key): product \(found), reference \(expected)") }
+    }
+    if memory != reference.memory { lines.append("memory: product \(memory), reference \(reference.memory)") }
+    return lines
+  }
+
+  private mutating func read(_ access: RowEvent, of job: RandomJob, in graph: Graph) {
+    if access.outcome == .expired { hasClosedWindow = true }
+    // A step with a branch is performed only after that branch.
+    if [.found, .missing, .refused].contains(access.outcome), let slot = slot(of: access.unit) {
+      open[slot].operations.insert(access.step)
+    }
+    guard access.outcome == .wrote, let row = graph[access.step].row?.declared else { return }
+    let key = job.key(of: row, request: access.unit.root)
+    let value = access.state == RowState.missing.raw ? nil : Int(access.state)
+    if job.rows[row].isInMemory {
+      memory.updateValue(value, forKey: key)
+    } else {
+      lastingWrites[key, default: []].append(value)
+    }
+  }
+
+  /// - Parameter isCutOff: true if the job crashed at this very point.
+  private mutating func readProgress(_ event: WorkObservation, isCutOff: Bool, in graph: Graph) {
+    switch event {
+    case .arrived(let unit, _):
+      guard let record = records[unit.trigger] else { break }
+      open.append(OpenWork(record: record))
+      events.append(.started(record))
+    case .performed(let unit, let step) where graph[step].row != nil || graph[step].verb.isGroup:
+      if let slot = slot(of: unit) { open[slot].operations.insert(step) }
+    // The point `after: work` comes before the commit of a transactional handler.
+    case .finished(let unit) where !isCutOff:
+      if let slot = slot(of: unit) { events.append(.finished(open.remove(at: slot).record)) }
+    default: break
+    }
+  }
+
+  private func slot(of unit: WorkUnit) -> Int? { open.firstIndex { $0.record == records[unit.trigger] } }
+
+  private mutating func crash() {
+    events += open.map { .interrupted($0.record, operations: $0.operations.count) } + [.crash]
+    open = []
+    memory = [:]
+    crashes += 1
+  }
+}

@@ -1,0 +1,215 @@
+import LabTesting
+
+/// A second implementation of a stream job's rows, checkpoints and replay (docs/runtime.md#rows-in-a-node).
+///
+/// It shares no code with the product. A run gives it only the input and the timing. It keeps its own offsets, and
+/// computes every value, branch, expiry and recognised repeat itself.
+struct ReferenceJob {
+  typealias Value = RandomJob.Value
+
+  /// The copies of a record that is stored twice are equal.
+  struct Record: Hashable {
+    var request: UInt64
+    var event: Int
+  }
+
+  enum Event {
+    case appended(Record, milliseconds: Int)
+    case started(Record)
+    case finished(Record)
+    /// A crash ends the work after this many reads, writes and commits.
+    case interrupted(Record, operations: Int)
+    case checkpoint
+    case crash
+  }
+
+  struct RowKey: Hashable {
+    var row: Int
+    /// Nil for a row that all requests share.
+    var request: UInt64?
+  }
+
+  private struct Entry {
+    var record: Record
+    var milliseconds: Int
+  }
+
+  private struct Store {
+    /// Every value that a row was given, oldest first.
+    var writes: [RowKey: [Value]] = [:]
+    var lastWriteTimes: [RowKey: Int] = [:]
+    /// The ids of the steps that a repeat of the record skips.
+    var completed: [Record: Set<Int>] = [:]
+    /// What the reads and guards of an idempotent job saw, by step. A repeat takes the same branches.
+    var seen: [Record: [Int: Value]] = [:]
+  }
+
+  private struct Attempt {
+    var entry: Entry
+    var operationsLeft: Int
+    /// It is stored with the next write, or at the end.
+    var seen: [Int: Value]
+    var isRepeatedTransaction = false
+  }
+
+  private enum Exit { case next, stopped, crashed }
+
+  private let job: RandomJob
+  private var log: [Entry] = []
+  /// Positions in `log`.
+  private var running: [Int] = []
+  private var finished: Set<Int> = []
+  private var store = Store()
+  private var checkpoint = (store: Store(), finished: Set<Int>())
+  private(set) var memory: [RowKey: Value] = [:]
+  /// Where the run took a record that the offsets do not allow, or left one out.
+  private(set) var problems: [String] = []
+
+  /// The writes that would survive a crash.
+  var lastingWrites: [RowKey: [Value]] { (job.keepsState ? store : checkpoint.store).writes }
+
+  init(_ job: RandomJob, following events: [Event]) {
+    self.job = job
+    for event in events { follow(event) }
+    problems += log.indices.filter { !checkpoint.finished.contains($0) }.map { "\(log[$0].record) is in no checkpoint" }
+  }
+
+  // MARK: Offsets and checkpoints
+
+  private mutating func follow(_ event: Event) {
+    switch event {
+    case .appended(let record, let milliseconds): log.append(Entry(record: record, milliseconds: milliseconds))
+    case .started(let record): start(record)
+    case .finished(let record): process(record, operations: nil)
+    case .interrupted(let record, let operations): process(record, operations: operations)
+    case .checkpoint: checkpoint = (store, finished)
+    case .crash:
+      if !job.keepsState { store = checkpoint.store }
+      finished = checkpoint.finished
+      running = []
+      memory = [:]
+    }
+  }
+
+  private mutating func start(_ record: Record) {
+    let waiting = log.indices.filter { !finished.contains($0) && !running.contains($0) }
+    guard let position = waiting.first(where: { log[$0].record == record }) else {
+      return problems.append("\(record) is taken again")
+    }
+    if let earlier = waiting.first(where: { $0 < position && mustPrecede(log[$0], log[position]) }) {
+      problems.append("\(record) overtakes \(log[earlier].record)")
+    }
+    running.append(position)
+  }
+
+  private func mustPrecede(_ earlier: Entry, _ later: Entry) -> Bool {
+    let isSameTopic = job.publications[earlier.record.event].topic == job.publications[later.record.event].topic
+    let isSamePartition = isSameTopic && earlier.record.request == later.record.request
+    return isSamePartition || job.hasWindows && earlier.milliseconds < later.milliseconds
+  }
+
+  /// Records with a common row never run at once, so each can be processed whole at its end.
+  ///
+  /// - Parameter operations: nil unless a crash ends the work.
+  private mutating func process(_ record: Record, operations: Int?) {
+    guard let slot = running.firstIndex(where: { log[$0].record == record }) else { return }
+    let position = running.remove(at: slot)
+    var attempt = Attempt(entry: log[position], operationsLeft: operations ?? .max, seen: store.seen[record] ?? [:])
+    _ = job.work == .transactional ? transact(job.steps, id: 0, &attempt) : run(job.steps, &attempt)
+    guard operations == nil else { return }
+    store.seen[record] = attempt.seen
+    finished.insert(position)
+  }
+
+  // MARK: Steps
+
+  private mutating func run(_ steps: [RandomJob.Step], _ attempt: inout Attempt) -> Exit {
+    for step in steps where step.event == nil || step.event == attempt.entry.record.event {
+      let exit = run(step, &attempt)
+      if exit != .next { return exit }
+    }
+    return .next
+  }
+
+  private mutating func run(_ step: RandomJob.Step, _ attempt: inout Attempt) -> Exit {
+    let entry = attempt.entry
+    switch step.action {
+    case .compute: return .next
+    case .stop: return .stopped
+    case .transaction(let steps): return transact(steps, id: step.id, &attempt)
+    case .read(let row, let expected, let steps):
+      guard survivesOperation(&attempt) else { return .crashed }
+      return read(row, at: step, &attempt) == expected ? run(steps, &attempt) : .next
+    case .write(let row, let change, let allowed, let otherwise):
+      guard survivesOperation(&attempt) else { return .crashed }
+      let isRepeat = attempt.isRepeatedTransaction && !job.rows[row].isInMemory
+      if isRepeat || hasCompleted(step.id, entry.record) { return .next }
+      guard allowed.isEmpty || allowed.contains(read(row, at: step, &attempt)) else { return run(otherwise, &attempt) }
+      write(change, to: row, for: entry)
+      store.seen[entry.record] = attempt.seen
+      if job.work == .idempotent { store.completed[entry.record, default: []].insert(step.id) }
+      return .next
+    }
+  }
+
+  private mutating func transact(_ steps: [RandomJob.Step], id: Int, _ attempt: inout Attempt) -> Exit {
+    let before = store
+    attempt.isRepeatedTransaction = hasCompleted(id, attempt.entry.record)
+    let exit = run(steps, &attempt)
+    attempt.isRepeatedTransaction = false
+    guard exit != .crashed, survivesOperation(&attempt) else {
+      store = before
+      return .crashed
+    }
+    store.completed[attempt.entry.record, default: []].insert(id)
+    return exit
+  }
+
+  private func survivesOperation(_ attempt: inout Attempt) -> Bool {
+    attempt.operationsLeft -= 1
+    return attempt.operationsLeft >= 0
+  }
+
+  private func hasCompleted(_ step: Int, _ record: Record) -> Bool { store.completed[record]?.contains(step) == true }
+
+  // MARK: Rows
+
+  private func read(_ row: Int, at step: RandomJob.Step, _ attempt: inout Attempt) -> Value {
+    let value = attempt.seen[step.id] ?? value(of: row, for: attempt.entry)
+    if job.work == .idempotent, !job.rows[row].isInMemory { attempt.seen.updateValue(value, forKey: step.id) }
+    return value
+  }
+
+  /// A job with windows reads in the order of the appends, so its clock is the append time of the record at hand.
+  private func value(of row: Int, for entry: Entry) -> Value {
+    let declared = job.rows[row]
+    let key = job.key(of: row, request: entry.record.request)
+    if declared.isInMemory { return memory[key] ?? declared.initial }
+    guard let value = store.writes[key]?.last, let written = store.lastWriteTimes[key] else { return declared.initial }
+    let hasExpired = declared.windowSeconds.map { entry.milliseconds - written >= $0 * 1_000 } ?? false
+    return hasExpired ? declared.initial : value
+  }
+
+  private mutating func write(_ change: RandomJob.Change, to row: Int, for entry: Entry) {
+    let key = job.key(of: row, request: entry.record.request)
+    let new: Value =
+      switch change {
+      case .add(let amount): value(of: row, for: entry).map { $0 + amount }
+      case .set(let state): state
+      case .keep: value(of: row, for: entry)
+      }
+    if job.rows[row].isInMemory {
+      memory.updateValue(new, forKey: key)
+    } else {
+      store.writes[key, default: []].append(new)
+      // A replay over kept state must not make a row older, or the job's own outage could close its window.
+      store.lastWriteTimes[key] = max(entry.milliseconds, store.lastWriteTimes[key] ?? 0)
+    }
+  }
+}
+
+extension RandomJob {
+  func key(of row: Int, request: UInt64) -> ReferenceJob.RowKey {
+    ReferenceJob.RowKey(row: row, request: rows[row].isShared ? nil : request)
+  }
+}

@@ -1,0 +1,67 @@
+# The validation, repaired. Every job commits its state with its offsets, and drops a repeated order. The windows
+# outlast the longest outage, and a failed order gives its stock back.
+name: validation
+max_outage: 1h
+rows:
+  passes: {by: order_id, range: [0, 3], in: tally, expires: 1d}
+  order: {by: order_id, states: [open], in: tally, expires: 1d}
+  status: {by: order_id, states: [pending, decided], in: view}
+  stock: {by: order_id, states: [reserved, released], in: inventory}
+workflow: {unique: [order_id]}
+channels:
+  orders: {product: kafka, key: order_id, start: earliest}
+  checks: {product: kafka, key: order_id, start: earliest}
+nodes:
+  web: {kind: client, do: [{call: api, timeout: 10s}]}
+  api: {concurrency: 10, do: [{publish: orders, event: created, await: true}]}
+  details:
+    engine: kafka_streams
+    guarantee: exactly_once
+    work: idempotent
+    trigger: orders
+    do: [{when: created, publish: checks, event: pass}]
+  fraud:
+    engine: kafka_streams
+    guarantee: exactly_once
+    work: idempotent
+    trigger: orders
+    do:
+      - {when: created, write: spent}
+      - when: created
+        recorded: true
+        choose:
+          fine: [{publish: checks, event: pass}]
+          over: [{publish: checks, event: fail}]
+  inventory:
+    engine: kafka_streams
+    guarantee: exactly_once
+    trigger: orders
+    do:
+      - {when: created, write: stock, from: [missing], to: reserved, else: [{stop: known}]}
+      - {when: created, publish: checks, event: pass}
+      - {when: failed, write: stock, to: released}
+  tally:
+    engine: kafka_streams
+    guarantee: exactly_once
+    handlers:
+      orders: [{when: created, write: order, to: open}]
+      checks:
+        - when: pass
+          do:
+            - {write: passes, add: 1}
+            - {read: passes, is: {3: [{read: order, found: [{publish: orders, event: validated}]}]}}
+        - {when: fail, read: order, found: [{publish: orders, event: failed}]}
+  view:
+    engine: kafka_streams
+    guarantee: exactly_once
+    trigger: orders
+    do:
+      - {when: created, write: status, from: [missing], to: pending, else: []}
+      - {when: validated, write: status, to: decided}
+      - {when: failed, write: status, to: decided}
+expect:
+  once: [spent]
+  at_most_once: [validated, failed]
+  exclusive: [[validated, failed]]
+  implies: [{if: failed, not: {stock: reserved}}, {if: validated, then: {stock: reserved}}]
+  ends: {status: [decided]}

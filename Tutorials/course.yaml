@@ -26,6 +26,7 @@ Workflows:
   - who-is-responsible
   - agents-and-streams
   - ask-first
+  - join-in-time
   - decide
   - from-log-to-table
   - stuck-job

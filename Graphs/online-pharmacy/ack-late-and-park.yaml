@@ -32,7 +32,7 @@ nodes:
     do:
       - {call: stock, key: rx_id, timeout: 1s, retry: 2}
       - {call: carrier, key: rx_id, timeout: 2s, retry: 2}
-      - publish: shipments
+      - {publish: shipments, await: true}
   stock: {team: warehouse, do: [{write: picked, key: rx_id}]}
   carrier: {kind: external, idempotency: true, latency: 250ms, do: [{effect: parcel, key: rx_id}]}
   notify: {team: patient-app, trigger: shipments, do: [{call: twilio, key: rx_id, timeout: 2s}]}

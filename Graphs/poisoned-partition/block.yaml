@@ -1,6 +1,7 @@
-# Design (a): no policy. A record that fails is retried without limit, and the later records of its partition wait.
+# Design (a): a record that fails is retried in place, without limit, and the later records of its partition wait. That
+# takes a loop or a `seek()` in the consumer: left alone, Kafka's next poll goes on after the record.
 name: block
-summary: One bad order in a keyed topic, and its whole partition stops. That is the default.
+summary: One bad order in a keyed topic, retried in place. Its whole partition stops.
 horizon: 1h
 channels:
   orders: {product: kafka, start: earliest, key: customer_id, partitions: 3, schema: order.v1,
@@ -9,7 +10,7 @@ nodes:
   web: {kind: client, do: [{publish: orders, event: OrderPlaced}]}
   shipping:
     team: shipping
-    trigger: orders
+    trigger: {orders: {batch: 1, on_error: retry}}
     do:
       - compute: parse
       - {call: carrier, timeout: 2s}

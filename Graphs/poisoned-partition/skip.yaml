@@ -9,7 +9,7 @@ nodes:
   web: {kind: client, do: [{publish: orders, event: OrderPlaced}]}
   shipping:
     team: shipping
-    trigger: orders
+    trigger: {orders: {batch: 1, on_error: retry}}
     skip_poison: drop                   # no dead letter keeps the record
     do:
       - compute: parse

@@ -8,6 +8,7 @@ nodes:
   agent:
     kind: agent
     engine: langgraph
+    on_restart: resume
     dedup_window: forever               # the program looks for the ticket's thread before it invokes the graph
     do:
       - reply: started

@@ -8,6 +8,7 @@ nodes:
     kind: agent
     engine: langgraph
     dedup_window: forever               # the program looks for the ticket's thread before it invokes the graph
+    on_restart: resume                  # at its start, the program invokes each thread that has work left
     retry: forever                      # for the node of the interrupt
     do:
       - reply: started

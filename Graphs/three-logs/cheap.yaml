@@ -13,8 +13,8 @@ channels:
   audits: {kind: topic, key: order_id, log: thin}
 nodes:
   web: {kind: client, do: [{publish: clicks}, {publish: orders}, {publish: audits}]}
-  counter: {trigger: clicks, latency: 20s, do: [{write: count, key: order_id}]}
-  shop: {trigger: orders, latency: 20s, do: [{write: order, key: order_id}]}
+  counter: {trigger: {clicks: {batch: 1, on_error: retry}}, latency: 20s, do: [{write: count, key: order_id}]}
+  shop: {trigger: {orders: {batch: 1, on_error: retry}}, latency: 20s, do: [{write: order, key: order_id}]}
   archive: {trigger: audits, latency: 20s, do: [{write: audit, key: order_id}]}
 workflow: {start: web, core: [counter, shop, archive], must_complete: true}
 expect: {once: [count, order, audit]}

@@ -11,7 +11,11 @@ channels:
     log: {protocol: kafka, replicas: 3, min_isr: 2, weaken: {protocol_version: v3_5}}
 nodes:
   shop: {kind: client, do: [{publish: orders}]}
-  kitchen: {trigger: orders, latency: 20s, work: idempotent, do: [{effect: meal, key: order_id}]}
+  kitchen:
+    trigger: {orders: {batch: 1, on_error: retry}}
+    latency: 20s
+    work: idempotent
+    do: [{effect: meal, key: order_id}]
 expect: {once: [meal]}
 
 scenarios:

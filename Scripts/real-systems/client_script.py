@@ -1,4 +1,4 @@
-"""The client of a durable node, where it does more than start a run: it waits, signals, cancels and reads replies."""
+"""A client that does more than one send or start: it sends again, waits, signals, cancels and reads replies."""
 
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -29,6 +29,8 @@ class ClientScript:
             return self.schedule(seconds(step.name), partial(self.play, rest))
         if step.verb == "effect":
             self.ledger.apply(step.name, self.trigger, None)
+        elif step.verb in ("send", "publish"):
+            self.client.ask("send", self.trigger, identity)
         elif step.verb == "signal":
             self.client.ask("signal", identity, step.name)
         elif step.name == f"{experiment.entry}.cancel":

@@ -26,6 +26,8 @@ def configuration(setup: Setup) -> dict[str, Any]:
         config |= {"broker_url": f"redis://127.0.0.1:{setup.port}", "broker_transport_options": options}
     else:
         config["broker_url"] = f"amqp://127.0.0.1:{setup.port}"
+        if settings.chosen("await", True):
+            config["broker_transport_options"] = {"confirm_publish": True}
         if lease:
             config["broker_heartbeat"] = round(lease / 3)
         if hold:
@@ -33,6 +35,8 @@ def configuration(setup: Setup) -> dict[str, Any]:
             config["task_queues"] = [Queue(setup.queue, Exchange(setup.queue), setup.queue, queue_arguments=arguments)]
     if settings.get("ack") == "after":
         config["task_acks_late"] = True
+    if concurrency := settings.chosen("concurrency", 1):
+        config["worker_concurrency"] = concurrency
     if "prefetch" in settings:
         config["worker_prefetch_multiplier"] = settings["prefetch"] + 1
     if "max_runtime" in settings:
@@ -87,5 +91,5 @@ class Client:
 
 def work(setup: Setup) -> None:
     worker_ready.connect(lambda **_: announce(setup), weak=False)
-    options = ["--concurrency=1", f"--hostname=worker-{setup.process}@localhost", "--loglevel=INFO"]
+    options = [f"--hostname=worker-{setup.process}@localhost", "--loglevel=INFO"]
     application(setup).worker_main(["worker", *options, "--without-gossip", "--without-mingle", "--without-heartbeat"])

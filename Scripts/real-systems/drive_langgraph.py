@@ -1,7 +1,7 @@
 """A program around a LangGraph graph with the SQLite checkpointer.
 
 LangGraph is a library, so the program does what a server would: it takes starts and answers from a table, and after a
-crash it continues the thread that it was running.
+crash it continues the thread that it was running, unless the experiment leaves that to the library.
 """
 
 import importlib.metadata
@@ -74,12 +74,17 @@ def advance(setup: Setup, graph: Any, inbox: Inbox, thread: str, given: object) 
 def work(setup: Setup) -> None:
     inbox = Inbox()
     graph = AgentGraph(setup).compile(SqliteSaver(sqlite3.connect("checkpoints.db", check_same_thread=False)))
+    resumes = setup.experiment.settings.chosen("on_restart", "resume") == "resume"
     announce(setup)
     while True:
         due = inbox.query("SELECT rowid, * FROM requests WHERE due <= ? ORDER BY due", time.time())
         for row, thread, trigger, answer, _, state in due:
             inbox.query("UPDATE requests SET state = 'begun' WHERE rowid = ?", row)
-            if state == "begun":
+            if state == "begun" and not resumes:
+                # The checkpointer is only asked whether the thread has nodes left.
+                if graph.get_state({"configurable": {"thread_id": thread}}).next:
+                    continue
+            elif state == "begun":
                 # No input: whether an answer survives the crash is up to the checkpointer.
                 advance(setup, graph, inbox, thread, None)
             elif answer:

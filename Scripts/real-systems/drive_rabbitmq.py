@@ -1,4 +1,4 @@
-"""RabbitMQ's quorum queues, classic queues and streams through pika, with publisher confirms."""
+"""RabbitMQ's quorum queues, classic queues and streams through pika."""
 
 import time
 from concurrent.futures import ThreadPoolExecutor
@@ -54,7 +54,8 @@ class Client:
             # It is idle for long, and a blocking connection sends no heartbeats meanwhile.
             self.connection = connect(self.setup, heartbeat=0)
             self.open = self.connection.channel()
-            self.open.confirm_delivery()
+            if self.setup.experiment.settings.chosen("await", True):
+                self.open.confirm_delivery()
         return self.open
 
     def prepare(self) -> str:

@@ -28,6 +28,10 @@ class Settings(dict[str, Any]):
     def seconds(self, key: str) -> float | None:
         return seconds(self[key]) if key in self else None
 
+    def chosen(self, key: str, careful: Any) -> Any:
+        """A setting whose real default is less careful than the model's. None if the library must not be told."""
+        return None if key in self.get("defaults", ()) else self.get(key, careful)
+
 
 def require(condition: object, message: str) -> None:
     if not condition:
@@ -54,7 +58,7 @@ class Step:
     undo: "Step | None"
     # The steps of a block.
     body: "tuple[Step, ...]"
-    # The branches of a `choose`, or the signals of a wait.
+    # The branches of a `choose`, the signals of a wait, or `found` and `missing` of a read.
     arms: "dict[str, tuple[Step, ...]]"
     otherwise: "tuple[Step, ...] | None"
     catches: "dict[str, tuple[Step, ...]]"
@@ -90,7 +94,7 @@ class Node:
 
 @dataclass(frozen=True)
 class Fault:
-    # `restart` stands for the crash of all machines of the server.
+    # `restart` stands for the crash of all machines of the server, and `freeze` for a pause before it.
     kind: str
     target: str
     instance: int | None
@@ -169,6 +173,10 @@ class Experiment:
     def restart(self) -> Fault | None:
         return next((fault for fault in self.faults if fault.kind == "restart"), None)
 
+    @property
+    def server_faults(self) -> list[Fault]:
+        return [fault for fault in self.faults if fault.kind in ("freeze", "restart")]
+
     def option_number(self, name: str) -> int:
         """The position of a scripted answer among the options of its decision, from 1."""
         numbers = {list(step.arms).index(name) + 1 for step in self.worker.all_steps if name in step.arms}
@@ -217,6 +225,6 @@ class Client(Protocol):
         """Create the queue, and return the name and version that the server reports."""
 
     def send(self, trigger: int, identity: str) -> str | None:
-        """Send and wait for the confirmation, or return the error. A repeated send has the same identity."""
+        """Send, and raise if the library reports a failure; return an engine's refusal. A repeat keeps its identity."""
 
     def state(self) -> State: ...

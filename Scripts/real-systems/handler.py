@@ -59,6 +59,9 @@ class Attempt:
             key = step.options.get("key")
             value = key and (fields or {}).get(key, self.setup.experiment.value(key, self.trigger))
             self.ask("effect", step.name, key=value)
+        elif step.verb in ("read", "write"):
+            answer = self.ask(step.verb, step.name, row=step.options["row"])
+            self.perform_all(step.arms.get(answer["state"], ()))
         elif step.verb == "fail":
             raise StepFailed(step.name) if step.options.get("retry") else TerminalError(step.name)
         elif step.verb == "compute":
@@ -72,6 +75,11 @@ class Attempt:
                     raise StepFailed(f"{step.name} timed out") from None
         self.ask("during", step.name)
 
+    def perform_all(self, steps: tuple[Step, ...]) -> None:
+        for step in steps:
+            self.perform(step, step.options.seconds("timeout") or 1)
+            self.ask("after", step.name)
+
 
 def announce(setup: Setup) -> None:
     """Tell the ledger that this worker is connected and takes work."""
@@ -84,9 +92,7 @@ def handle(setup: Setup, trigger: int, node: Node | None = None) -> bool:
     with Attempt(setup, trigger, node) as attempt:
         try:
             attempt.begin()
-            for step in attempt.node.steps:
-                attempt.perform(step, step.options.seconds("timeout") or 1)
-                attempt.ask("after", step.name)
+            attempt.perform_all(attempt.node.steps)
             attempt.ask("after", "work")
         except StepFailed:
             return False

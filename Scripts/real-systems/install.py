@@ -6,6 +6,7 @@ import shutil
 import subprocess
 import sys
 from collections.abc import Callable
+from functools import partial
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
@@ -18,6 +19,8 @@ CONDA = {
     "postgresql": "postgresql=18.6",
     "mysql": "mysql-server=9.6.0",
 }
+# Ruby with the libraries that it links, and the gems of a worker. Those of Sidekiq's web interface are left out.
+SIDEKIQ = ("ruby3.1", "libruby3.1", "libgmp10", "libyaml-0-2", "ruby-sidekiq", "ruby-redis", "ruby-connection-pool")
 
 
 class Unavailable(Exception):
@@ -46,10 +49,10 @@ def installed(name: str, install: Callable[[Path], None]) -> Path:
 
 def server(kind: str) -> Path:
     """The folder that has the server's programs."""
-    if kind == "embedded":
+    if kind in ("embedded", "mock_kafka"):
         return FOLDER
     if kind == "nats":
-        return installed("nats-server", unpack_nats) / "usr" / "sbin"
+        return installed("nats-server", partial(unpack, ("nats-server",))) / "usr" / "sbin"
 
     def create(folder: Path) -> None:
         if not shutil.which("micromamba"):
@@ -62,23 +65,31 @@ def server(kind: str) -> Path:
     return installed(CONDA[kind].replace("=", "-"), create) / "bin"
 
 
-def unpack_nats(folder: Path) -> None:
+def unpack(packages: tuple[str, ...], folder: Path) -> None:
     if not shutil.which("apt-get"):
-        raise Unavailable("nats-server is taken from Debian's package, and this machine has no apt-get")
+        raise Unavailable(f"{packages[0]} is taken from Debian's package, and this machine has no apt-get")
     (folder / "lists" / "partial").mkdir(parents=True)
     try:
-        run("apt-get", "download", "nats-server", folder=folder)
+        run("apt-get", "download", *packages, folder=folder)
     except Unavailable:
         # The machine's package lists are missing or old, and only root may update them.
         own = ("-o", f"Dir::State::Lists={folder}/lists", "-o", f"Dir::Cache={folder}/lists")
         run("apt-get", *own, "update")
-        run("apt-get", *own, "download", "nats-server", folder=folder)
+        run("apt-get", *own, "download", *packages, folder=folder)
     shutil.rmtree(folder / "lists")
-    run("dpkg-deb", "--extract", *folder.glob("*.deb"), folder)
+    for archive in folder.glob("*.deb"):
+        run("dpkg-deb", "--extract", archive, folder)
+
+
+def sidekiq_gem() -> Path:
+    (gem,) = client("sidekiq").glob("usr/share/rubygems-integration/all/gems/sidekiq-*")
+    return gem
 
 
 def client(package: str) -> Path:
-    """The folder to put on Python's path. A name that ends in .txt is a file of pinned packages, installed together."""
+    """The folder that has the library. A name that ends in .txt is a file of pinned packages, installed together."""
+    if package == "sidekiq":
+        return installed(package, partial(unpack, SIDEKIQ))
     is_list = package.endswith(".txt")
     pins = HERE / (package if is_list else "clients.txt")
     wanted = ("--requirement", pins) if is_list else ("--constraint", pins, package)

@@ -31,6 +31,8 @@ CLIENT_NAMES = {
 
 def client_version(system: str) -> str:
     package = SYSTEMS[system].packages[0].removesuffix(".txt")
+    if package == "sidekiq":
+        return f"Sidekiq {install.sidekiq_gem().name.removeprefix('sidekiq-')}"
     name = CLIENT_NAMES.get(package, package)
     return f"{name} {importlib.metadata.version(package)}"
 
@@ -132,5 +134,6 @@ def groups(kind: str, experiments: list[Experiment]) -> list[list[Experiment]]:
         return [[experiment] for experiment in experiments]
     found: dict[str, list[Experiment]] = {}
     for each in experiments:
-        found.setdefault(repr((configuration(kind, each), each.restart and each.restart.options)), []).append(each)
+        faults = [fault.options for fault in each.server_faults]
+        found.setdefault(repr((configuration(kind, each), faults)), []).append(each)
     return list(found.values())

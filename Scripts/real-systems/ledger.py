@@ -32,6 +32,7 @@ class Ledger:
         self.seen: Counter[tuple[str, int]] = Counter()
         self.poisoned: dict[str, int] = {}
         self.keys: set[tuple[str, str]] = set()
+        self.rows: set[tuple[str, str, str]] = set()
         self.effects: list[tuple[str, int]] = []
         self.attempts: Counter[str] = Counter()
         self.decisions = 0
@@ -91,6 +92,8 @@ class Ledger:
             return self.call(request["node"], request["name"], request["trigger"])
         if what == "decide":
             return self.decide()
+        if what in ("read", "write"):
+            return self.access_row(request)
         if what == "ready":
             self.workers[request["process"]].ready.set()
         elif what == "begin":
@@ -102,6 +105,13 @@ class Ledger:
             if what == "before" and self.is_poisoned(f"{request['node']}/{request['name']}", request["trigger"]):
                 return {"error": "poison"}
         return {}
+
+    def access_row(self, request: Message) -> Message:
+        row = (request["node"], request["name"], self.experiment.value(request["row"], request["trigger"]))
+        with self.lock:
+            if request["what"] == "write":
+                self.rows.add(row)
+            return {"state": "found" if row in self.rows else "missing"}
 
     def decide(self) -> Message:
         with self.lock:

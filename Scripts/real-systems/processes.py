@@ -9,6 +9,7 @@ import threading
 import traceback
 from collections.abc import Callable
 from contextlib import suppress
+from functools import partial
 from multiprocessing.connection import Connection
 from pathlib import Path
 from typing import Any
@@ -142,33 +143,51 @@ class Worker(Child):
     def __init__(self, setup: Setup, folder: Path) -> None:
         self.slot = setup.slot
         self.ready = threading.Event()
+        self.is_stopping = False
         super().__init__(folder / f"worker-{setup.process}.log", run_worker, setup)
 
+    def ask_to_stop(self) -> None:
+        self.is_stopping = True
+        running.signal(self.pid, signal.SIGTERM)
 
-def run_client(setup: Setup, pipe: Connection) -> None:
-    client = driver(setup).Client(setup)
+
+def serve(create: Callable[[], object], pipe: Connection) -> None:
+    target = create()
     while True:
         method, arguments = pipe.recv()
         try:
-            pipe.send(getattr(client, method)(*arguments))
+            pipe.send(getattr(target, method)(*arguments))
         except Exception as error:
             traceback.print_exc()
             pipe.send(Failure(f"{method}: {error!r}"))
 
 
-class RemoteClient(Child):
-    """A driver's `Client` in a process of its own, so that a library that hangs cannot hang the suite."""
+class Remote(Child):
+    """An object in a process of its own, so that a library that hangs cannot hang the suite."""
 
-    def __init__(self, setup: Setup, folder: Path) -> None:
+    def __init__(self, log: Path, create: Callable[[], object]) -> None:
         self.pipe, theirs = forks.Pipe()
-        super().__init__(folder / "client.log", run_client, setup, theirs)
+        self.lock = threading.Lock()
+        super().__init__(log, serve, create, theirs)
         theirs.close()
 
-    def ask(self, method: str, *arguments: object) -> Any:
-        self.pipe.send((method, arguments))
-        if not self.pipe.poll(PATIENCE):
-            raise TimeoutError(f"the client hangs in `{method}`")
-        answer = self.pipe.recv()
+    def ask(self, method: str, *arguments: object, patience: float = PATIENCE) -> Any:
+        with self.lock:
+            self.pipe.send((method, arguments))
+            if not self.pipe.poll(patience):
+                raise TimeoutError(f"the library hangs in `{method}`")
+            answer = self.pipe.recv()
         if isinstance(answer, Failure):
             raise answer
         return answer
+
+
+def create_client(setup: Setup) -> Any:
+    return driver(setup).Client(setup)
+
+
+class RemoteClient(Remote):
+    """A driver's `Client`."""
+
+    def __init__(self, setup: Setup, folder: Path) -> None:
+        super().__init__(folder / "client.log", partial(create_client, setup))

@@ -9,7 +9,7 @@ from typing import Any, TypeVar
 import yaml
 
 from experiment import Experiment, Failure, Fault, Limit, Node, Settings, Step, allow, require, seconds, without
-from steps import CLIENT, ENGINES, HANDLER, read_steps
+from steps import CLIENT, ENGINES, HANDLER, SENDER, read_steps
 from systems import SYSTEMS, keys
 
 Parsed = TypeVar("Parsed")
@@ -19,7 +19,8 @@ FAULTS = {
     "pause": "at before during after nth for",
     "down": "at for",
     "slow": "at by for",
-    "poison": "",
+    "deploy": "at grace",
+    "poison": "nth",
     "drop": "nth",
     "delay": "nth by",
     "duplicate": "nth",
@@ -66,7 +67,9 @@ def read_design(path: Path, design: dict[str, Any], notes: dict[str, Any]) -> Ex
     durable = "engine" in worker
     entry, settings = (name, read_engine(system, worker)) if durable else read_channel(system, design, worker, send)
     settings.update(without(worker, "trigger engine journal do instances latency"), **notes.get("real", {}))
-    allow(settings, SYSTEMS[system].settings, f"`{system}`")
+    faults = read_faults(scenario.get("faults", []), entry, name, durable)
+    settings.update(read_grace(faults))
+    check_settings(system, settings)
     for service, node in nodes.items():
         allow(node, keys("kind do latency concurrency"), service)
 
@@ -90,7 +93,7 @@ def read_design(path: Path, design: dict[str, Any], notes: dict[str, Any]) -> Ex
         every=seconds(load["every"]),
         same=tuple(load.get("same", ())),
         ordered="ordered" in design.get("expect", {}),
-        faults=read_faults(scenario.get("faults", []), entry, name, durable),
+        faults=faults,
         horizon=seconds(design["horizon"]),
         client_steps=read_client(client_steps, durable),
         compares_effects="compare" in notes,
@@ -98,6 +101,26 @@ def read_design(path: Path, design: dict[str, Any], notes: dict[str, Any]) -> Ex
     )
     check_comparison(experiment)
     return experiment
+
+
+def read_grace(faults: tuple[Fault, ...]) -> dict[str, str]:
+    """A real worker is told its grace when it starts, so that is a setting."""
+    graces = {fault.options.get("grace", "30s") for fault in faults if fault.kind == "deploy"}
+    require(len(graces) <= 1, "all deploys have the same `grace`")
+    return {"grace": graces.pop()} if graces else {}
+
+
+def check_settings(system: str, settings: Settings) -> None:
+    allow(without(settings, "defaults"), SYSTEMS[system].settings, f"`{system}`")
+    defaults = settings.get("defaults", [])
+    allow(defaults, SYSTEMS[system].careful, "`defaults`")
+    for key in defaults:
+        require(key in settings, f"the design must state the `{key}` that it claims to be the default")
+    require("within" not in settings or "within" in defaults, "a sender can only have its default `within`")
+    allow([settings.get("on_error", "retry")], keys("retry skip skip_rest"), "`on_error`")
+    if "commit" in SYSTEMS[system].settings:
+        is_known = (settings.get("commit"), settings.get("ack")) in ((None, None), ("batch", "after"))
+        require(is_known, "the consumer commits by itself, or has both `commit: batch` and `ack: after`")
 
 
 def check_comparison(experiment: Experiment) -> None:
@@ -115,8 +138,9 @@ def read_client(steps: list[dict[str, Any]], durable: bool) -> tuple[Step, ...]:
     """Nothing if the client only sends a message or starts a run."""
     first = steps[0]
     if not durable:
-        require(len(steps) == 1, "the client of a channel has one step")
-    elif len(steps) == 1 and first.get("reliable") and first.get("await") is False:
+        require(all(step == first for step in steps), "the client of a channel can only repeat its send")
+        return read_steps(steps, SENDER) if len(steps) > 1 else ()
+    if len(steps) == 1 and first.get("reliable") and first.get("await") is False:
         allow(first, keys("call await reliable key"), "the client's call")
     else:
         require("call" in first, "the client begins with the call that starts the run")
@@ -152,9 +176,20 @@ def read_channel(
     log = channel.get("log", {})
     require(log.get("replicas", 1) == 1, "the real server is one node")
     reader = worker["trigger"][name] if isinstance(worker["trigger"], dict) else {}
+    if "do" in send:
+        send = read_deadline(send)
     settings = without(channel, "product partitions log")
     settings.update(without(log, "protocol replicas"), **reader, **without(send, "send publish"))
     return name, settings
+
+
+def read_deadline(block: dict[str, Any]) -> dict[str, Any]:
+    """A library that gives up after `within`, and code that does not ask for the result."""
+    allow(block, keys("do within on_error"), "the client's block")
+    require(block.get("on_error") == "ignore", "the client's block needs `on_error: ignore`")
+    (send,) = block["do"]
+    allow(send, keys("send publish"), "a send in a block")
+    return {**send, "await": False, "within": block["within"]}
 
 
 def read_node(name: str, node: dict[str, Any]) -> Node:
@@ -175,12 +210,17 @@ def read_faults(written: list[dict[str, Any]], entry: str, worker: str, durable:
             faults.append(Fault(kind, target, None, options))
         elif instance.isdigit():
             faults.append(Fault(kind, node, int(instance), options))
+        elif (kind, target) == ("pause", f"{entry}/broker"):
+            allow(options, keys("at for"), "the pause of a server")
+            faults.append(Fault("freeze", entry, None, options))
         else:
-            require(kind == "crash", "a server can only crash")
+            require(kind == "crash", "a server can only crash, and its broker pause before that")
             machines[target] = options
     for each in faults:
         require("disk" not in each.options, "only a server has a disk")
-        require(each.kind not in ("crash", "pause") or each.target == worker, f"only `{worker}` can {each.kind}")
+        require(
+            each.kind not in ("crash", "pause", "deploy") or each.target == worker, f"only `{worker}` can {each.kind}"
+        )
         if each.kind == "down" and each.target == worker:
             require(each.at == 0 and each.instance is None, f"`{worker}` can only be down as a whole and from 0s")
     if machines:
@@ -191,4 +231,7 @@ def read_faults(written: list[dict[str, Any]], entry: str, worker: str, durable:
         require(machines[whole[0]] | options == options, "the machines of a server crash together")
         require(options.get("disk", "keep") in ("keep", "wipe"), "a power failure cannot be staged")
         faults.append(Fault("restart", entry, None, options))
+    for freeze in (each for each in faults if each.kind == "freeze"):
+        ends_in_crash = machines and freeze.at < faults[-1].at < freeze.at + freeze.lasts
+        require(ends_in_crash, "a paused server must crash before it resumes")
     return tuple(faults)

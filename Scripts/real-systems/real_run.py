@@ -8,6 +8,7 @@ import threading
 import time
 from collections import Counter
 from collections.abc import Callable
+from concurrent.futures import Future, ThreadPoolExecutor
 from dataclasses import dataclass, replace
 from functools import partial
 from pathlib import Path
@@ -24,6 +25,7 @@ from servers import Server
 QUIET = 2.0
 # Celery looks at its pool every 5 s, and waits 10 s more for the result of a child that has died.
 LOST_CHILD = 20.0
+TIMED_FAULTS = ("crash", "pause", "deploy", "freeze", "restart", "slow", "down")
 
 
 @dataclass(frozen=True)
@@ -41,12 +43,13 @@ class Host:
         self.server = server
         wipe = restart is not None and restart.options.get("disk") == "wipe"
         self.begin = threading.Barrier(runs if restart else 1)
+        self.freeze = threading.Barrier(runs, server.freeze)
         self.kill = threading.Barrier(runs, lambda: server.kill(wipe))
         self.start = threading.Barrier(runs, server.start)
 
     def abandon(self) -> None:
         if self.begin.parties > 1:
-            for barrier in (self.begin, self.kill, self.start):
+            for barrier in (self.begin, self.freeze, self.kill, self.start):
                 barrier.abort()
 
 
@@ -62,6 +65,10 @@ class RealRun:
         self.serial = itertools.count()
         self.now = 0.0
         self.last_event = 0.0
+        self.is_server_away = False
+        # A send to a server that is away may block until a later event, so it cannot stop the clock.
+        self.sender = ThreadPoolExecutor(1)
+        self.late_sends: list[Future[None]] = []
 
     def observe(self) -> Observation:
         try:
@@ -76,6 +83,7 @@ class RealRun:
         finally:
             self.kill_workers()
             self.client.kill()
+            self.sender.shutdown(wait=False, cancel_futures=True)
             self.ledger.close()
         if settled and state.waiting:
             raise Failure("the run seemed settled while a consumer still held a message")
@@ -92,12 +100,12 @@ class RealRun:
             dict(sorted(Counter(effect for effect, _ in effects).items())),
         )
 
-    def ask_until_answered(self, method: str) -> Any:
+    def ask_until_answered(self, method: str, *arguments: object, outage: float = 0) -> Any:
         """A server accepts connections some time before it can answer."""
-        deadline = time.monotonic() + PATIENCE / 3
+        deadline = time.monotonic() + PATIENCE + outage
         while True:
             try:
-                return self.client.ask(method)
+                return self.client.ask(method, *arguments, patience=PATIENCE + outage)
             except Failure:
                 if time.monotonic() > deadline:
                     raise
@@ -111,7 +119,7 @@ class RealRun:
                 absent = True
                 self.ledger.struck.append(fault)
                 self.schedule(fault.lasts, partial(self.start_workers, slots))
-            elif fault.kind in ("crash", "pause", "restart", "slow", "down") and fault.point is None:
+            elif fault.kind in TIMED_FAULTS and fault.point is None:
                 self.schedule(fault.at, partial(self.inject, fault))
         if not absent:
             self.start_workers(slots)
@@ -159,7 +167,7 @@ class RealRun:
 
     def check_workers(self) -> None:
         for worker in self.ledger.workers:
-            if worker.has_died():
+            if worker.has_died() and not worker.is_stopping:
                 if not (self.experiment.settings.get("exits") and worker.ready.is_set()):
                     raise Failure("a worker ended by itself")
                 worker.kill()
@@ -186,11 +194,25 @@ class RealRun:
         repeats += [("duplicate", f"{experiment.client} -> {experiment.entry}")]
         again = self.ledger.occurrence("send", lambda fault: (fault.kind, fault.target) in repeats)
         for _ in range(1 + len(again)):
-            self.client.ask("send", trigger, identity)
+            if self.is_server_away:
+                self.late_sends.append(self.sender.submit(self.send_until_no_error, trigger, identity))
+            else:
+                self.client.ask("send", trigger, identity)
+
+    def send_until_no_error(self, trigger: int, identity: str) -> None:
+        """Whatever is lost in spite of this was lost without an error."""
+        outage = sum(fault.lasts for fault in self.experiment.server_faults)
+        self.ask_until_answered("send", trigger, identity, outage=outage)
 
     def inject(self, fault: Fault) -> None:
         self.ledger.struck.append(fault)
-        if fault.kind == "restart":
+        if fault.kind == "deploy":
+            self.deploy([each for each in self.ledger.workers if not each.killed])
+        elif fault.kind == "freeze":
+            self.is_server_away = True
+            self.host.freeze.wait()
+        elif fault.kind == "restart":
+            self.is_server_away = True
             self.host.kill.wait()
             self.schedule(fault.lasts, self.restart_server)
         elif fault.kind in ("slow", "down"):
@@ -203,7 +225,26 @@ class RealRun:
 
     def restart_server(self) -> None:
         self.host.start.wait()
+        self.is_server_away = False
+        for send in self.late_sends:
+            send.result()
         self.ask_until_answered("state")
+
+    def deploy(self, workers: list[Worker]) -> None:
+        """Replace the workers one after another. Each ends its grace itself, so none is killed."""
+        if workers:
+            workers[0].ask_to_stop()
+            self.replace_when_stopped(workers, self.now + (self.experiment.settings.seconds("grace") or 0) + PATIENCE)
+
+    def replace_when_stopped(self, workers: list[Worker], deadline: float) -> None:
+        if workers[0].has_died():
+            workers[0].kill()
+            self.schedule(1, partial(self.start_workers, [workers[0].slot]))
+            self.schedule(1, partial(self.deploy, workers[1:]))
+        elif self.now > deadline:
+            raise Failure("a worker did not stop")
+        else:
+            self.schedule(0.2, partial(self.replace_when_stopped, workers, deadline))
 
     def strike(self, fault: Fault, worker: Worker | None, pid: int | None) -> None:
         """Crash or pause instances. `worker` is at the fault's point, and `pid` is its process that does the work."""

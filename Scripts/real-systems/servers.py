@@ -12,7 +12,8 @@ from contextlib import suppress
 from pathlib import Path
 
 from experiment import Failure, Settings
-from processes import PATIENCE, Program
+from mock_cluster import MockCluster
+from processes import PATIENCE, Program, Remote, running
 
 # Below the range from which Linux numbers outgoing connections, which could take the port of a killed server.
 ports = random.sample(range(20000, 32000), 12000)
@@ -57,6 +58,11 @@ class Server:
             time.sleep(0.1)
         raise Failure(f"the server did not start; see {self.folder}/server.log")
 
+    def freeze(self) -> None:
+        if not self.program:
+            raise Failure("this system has no server to pause")
+        running.signal(self.program.process.pid, signal.SIGSTOP)
+
     def kill(self, wipe: bool = False) -> None:
         if self.program:
             self.program.kill()
@@ -80,6 +86,31 @@ class Embedded(Server):
 
     def kill(self, wipe: bool = False) -> None:
         raise Failure("this system has no server to crash")
+
+
+class MockKafka(Server):
+    """It has no disk, so its crash only closes its port and connections, and the records stay."""
+
+    shared = False
+    cluster: Remote | None = None
+
+    def start(self) -> None:
+        if self.cluster:
+            self.cluster.ask("set_up")
+            return
+        self.folder.mkdir(parents=True)
+        self.cluster = Remote(self.folder / "server.log", MockCluster)
+        self.port = self.cluster.ask("port")
+
+    def kill(self, wipe: bool = False) -> None:
+        if wipe:
+            raise Failure("the mock cluster has no disk to wipe")
+        if self.cluster:
+            self.cluster.ask("set_down")
+
+    def stop(self) -> None:
+        if self.cluster:
+            self.cluster.kill()
 
 
 class Redis(Server):
@@ -203,6 +234,7 @@ class MySQL(SQLServer):
 
 SERVERS: dict[str, type[Server]] = {
     "embedded": Embedded,
+    "mock_kafka": MockKafka,
     "redis": Redis,
     "nats": Nats,
     "rabbitmq": RabbitMQ,

@@ -16,7 +16,8 @@ class Grammar:
 
 
 RETRIES = "retry backoff factor max_backoff"
-HANDLER = Grammar({"effect": "key", "compute": "takes", "call": "timeout"})
+HANDLER = Grammar({"effect": "key", "compute": "takes", "call": "timeout", "read": "row found missing", "write": "row"})
+SENDER = Grammar({"send": "await", "publish": "await"})
 CLIENT = Grammar({"call": "await reliable key timeout on_error", "timer": "", "signal": "", "effect": ""})
 DURABLE = {
     "effect": "key undo recorded",
@@ -62,6 +63,9 @@ def read_step(step: dict[str, Any], grammar: Grammar) -> Step:
     arms = subject if isinstance(subject, dict) else {}
     if verb == "wait" and not arms and not is_timer:
         arms = {subject: []}
+    if verb in ("read", "write"):
+        require("row" in step, f"a `{verb}` needs a `row`")
+        arms = {name: step[name] for name in ("found", "missing") if name in step}
     catches = step.get("on_error", {})
     if isinstance(catches, list):
         catches = {Step.ANY_ERROR: catches}

@@ -40,6 +40,16 @@ nodes:
   bot: {engine: langgraph, do: [{do: [{choose: {pay: [{effect: refund}], done: []}}], retry: 0}]}
 scenarios: {calm: {faults: []}}
 """
+POLL = """
+#| real: {defaults: [batch]}
+horizon: 30s
+channels:
+  letters: {product: kafka}
+nodes:
+  shop: {kind: client, do: [{publish: letters}]}
+  mailer: {trigger: {letters: {batch: 500, on_error: skip}}, do: [{effect: mail}]}
+scenarios: {calm: {faults: []}}
+"""
 LIMIT = "#| limit: {model: [STUCK], because: a reason}\n"
 FIRST, SECOND = [("mail", 1), ("archive", 1)], [("mail", 2), ("archive", 2)]
 
@@ -116,6 +126,9 @@ class SuiteTests(unittest.TestCase):
             ("crash: mailer, after: mail", "crash: letters/broker, at: 1s"),
             ("    faults:", "    outcome: []\n    faults:"),
             ("horizon: 30s", ""),
+            ("crash: mailer, after: mail", "deploy: mailer, at: 1s"),
+            ("crash: mailer, after: mail", "pause: letters/broker, at: 1s"),
+            ("{publish: letters}", "{publish: letters, await: false}"),
         ]:
             with self.subTest(new=new), self.assertRaises(Failure):
                 self.experiment(DESIGN.replace(old, new))
@@ -169,6 +182,24 @@ class SuiteTests(unittest.TestCase):
         ]:
             with self.subTest(new=new), self.assertRaises(Failure):
                 self.experiment(AGENT.replace(old, new))
+
+    def test_a_library_is_not_told_its_default(self) -> None:
+        self.folder = self.folder.with_name("kafka")
+        self.folder.mkdir()
+        default, stated = self.experiment(POLL), self.experiment(POLL.replace("[batch]", "[]"))
+        self.assertIsNone(default.settings.chosen("batch", 1))
+        self.assertEqual(stated.settings.chosen("batch", 1), 500)
+        self.assertIs(default.settings.chosen("await", True), True)
+        self.assertNotEqual(default.hash, stated.hash)
+        for old, new in [
+            ("batch: 500, ", ""),
+            ("[batch]", "[on_error]"),
+            ("skip", "later"),
+            ("{publish: letters}", "{do: [{publish: letters}], within: 5s, on_error: ignore}"),
+            ("{publish: letters}", "{publish: letters}, {publish: letters, await: false}"),
+        ]:
+            with self.subTest(new=new), self.assertRaises(Failure):
+                self.experiment(POLL.replace(old, new))
 
     def test_an_observation_needs_its_experiment(self) -> None:
         self.store(self.experiment())

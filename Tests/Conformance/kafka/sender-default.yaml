@@ -1,0 +1,18 @@
+# The sender only flushes. Its second record meets an outage beyond the default `delivery_timeout_ms` of two minutes.
+#| compare: effects
+#| real: {defaults: [await, within]}
+horizon: 1m
+channels:
+  letters: {product: kafka, start: earliest, log: {protocol: raft, replicas: 1}}
+nodes:
+  shop: {kind: client, do: [{do: [{publish: letters}], within: 2m, on_error: ignore}]}
+  mailer:
+    trigger: letters
+    do: [{effect: mail}]
+scenarios:
+  sender-default:
+    load: {count: 2, every: 4s}
+    faults:
+      - {down: mailer, at: 0s, for: 165s}
+      - {crash: letters/broker, at: 2s, restart: 160s}
+      - {crash: letters/log/1, at: 2s, restart: 160s}

@@ -25,6 +25,7 @@ public enum ReleaseRules: Comparable, Sendable {
   /// - A crash restarts the timer of a durable wait in any turn of a loop but the first.
   /// - A handler that is named like a wait completes it only for its own request.
   /// - A deploy kills a Sidekiq job that outlasts its `grace`, and does not requeue it.
+  /// - A Sidekiq worker that restarts does not fetch the waiting jobs at once.
   case release5
   case current
 }

@@ -37,6 +37,12 @@ import Testing
     #expect(try run(Self.exports(), faults).effects == ["mail"])
   }
 
+  @Test func `a worker fetches its requeued job as soon as it is back`() throws {
+    let trace = try run(Self.exports(), Self.deploy).trace
+    #expect(trace.count { $0.verb == .delivered } == 2)
+    #expect(!trace.contains { $0.verb == .leaseExpired })
+  }
+
   @Test func `a job is not requeued if it is killed, acknowledged or done in time`() throws {
     #expect(try run(Self.exports("kill"), Self.deploy).effects == ["mail"])
     #expect(try run(Self.exports(worker: "ack: before"), Self.deploy).effects == ["mail"])

@@ -21,19 +21,24 @@ extension BrokerMachine {
         record.lease.end == nil, !record.lease.isCommitted
       else { continue }
       out.observe(.client(.requeued(trigger(record.message, consumer: consumer))))
-      putBack(lane, entry, into: &out)
+      markUntaken(lane, entry, into: &out)
+      move(lane, entry, to: .leased(number: lease, consumer: consumer, isHeld: false))
+      lanes[lane].entries[entry].lease.batch = nil
+      awaitRedelivery(lane, entry, into: &out)
     }
+    // A single instance fetches them when it is back.
+    guard deployment.machines(of: consumer).count > 1 else { return }
+    revokeUntaken(of: consumer, into: &out)
     serve(into: &out)
   }
 
-  /// Makes a delivered record ready again, without using up a delivery.
-  func putBack(_ lane: Int, _ entry: Int, into out: inout LabOutbox) {
+  /// Ends a delivery without counting it.
+  func markUntaken(_ lane: Int, _ entry: Int, into out: inout LabOutbox) {
     lanes[lane].update(entry) { record in
       record.deliveries -= 1
       record.lease = LeaseState(batch: record.lease.batch, end: .untaken)
     }
     noteDelivery(lane, entry, into: &out)
-    revoke(lane, entry, into: &out)
   }
 
   private func requeue(_ lease: UInt64, of consumer: NodeID, into out: inout LabOutbox) {

@@ -163,7 +163,7 @@ extension BrokerMachine {
         }
       }
     }
-    if row(of: consumer).isConnected { revokeUntaken(of: consumer, into: &out) }
+    if row(of: consumer).isConnected || settings.onShutdown == .requeue { revokeUntaken(of: consumer, into: &out) }
     serve(into: &out)
   }
 

@@ -46,7 +46,10 @@ extension BrokerMachine {
   /// Under `on_error: retry`, takes back the records of a poll that come after a failed one. They have not begun.
   func putBackRestOfPoll(_ lane: Int, after failed: Int, into out: inout LabOutbox) {
     guard case (let batch, .retry)? = poll(of: lane, failed) else { return }
-    for entry in heldRecords(of: batch, in: lane) where entry > failed { putBack(lane, entry, into: &out) }
+    for entry in heldRecords(of: batch, in: lane) where entry > failed {
+      markUntaken(lane, entry, into: &out)
+      revoke(lane, entry, into: &out)
+    }
   }
 
   /// Ends the other deliveries of a poll that has exceeded `max_hold`. By their own timers, a later record could still

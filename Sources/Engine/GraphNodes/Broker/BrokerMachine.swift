@@ -485,7 +485,7 @@ extension BrokerMachine {
       fingerprinter.feed(absent)
     }
     guard
-      settings.counts != .all || settings.onCrash != .lease || settings.acceptsLateAcks
+      settings.counts != .all || settings.onCrash != .lease || settings.acceptsLateAcks || settings.onShutdown != .kill
         || rows.contains(where: { $0.hasBackoff || $0.isConnected || $0.reader.onError != nil })
         || consumers.contains(where: {
           deployment.graph[$0].instances > 1 || deployment[$0].acknowledgement == .fetch

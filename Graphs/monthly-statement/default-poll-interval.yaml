@@ -11,7 +11,7 @@ nodes:
   ledger: {kind: client, do: [{publish: closings, event: MonthClosed}]}
   printer:
     instances: 2
-    trigger: closings
+    trigger: {closings: {on_error: retry}}
     do: [{compute: render, takes: 7m}, {effect: statement}]
 workflow: {start: ledger, core: [printer], must_complete: true}
 expect: {once: [statement]}

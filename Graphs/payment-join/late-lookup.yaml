@@ -41,8 +41,14 @@ scenarios:
     effects: {charge: 1, parcel: 1}
     outcome: []
   billing-is-down-for-a-weekend:
-    summary: The length of the outage does not matter.
+    summary: Only the retention of the topics, seven days, limits the outage.
     faults: [{crash: billing, before: charge, restart: 2d}]
+    result: done
+    effects: {charge: 1, parcel: 1}
+    outcome: []
+  the-resolver-dies-too:
+    summary: The late payment is in a topic, so it is delivered again.
+    faults: [{crash: billing, before: charge, restart: 10m}, {crash: resolver, after: look_up_order}]
     result: done
     effects: {charge: 1, parcel: 1}
     outcome: []

@@ -1,6 +1,7 @@
 # A payment that finds no order is looked up.
 name: paid-orders
 summary: A stream job joins orders with their payments.
+max_outage: 3d                          # the topics keep a record for seven days
 rows:
   pair: {by: order_id, states: [ordered], in: matcher, expires: 5m}
 channels:

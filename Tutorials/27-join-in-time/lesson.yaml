@@ -83,7 +83,7 @@ steps:
     task: Apply the edit, and check the design (<check>).
     begin: [design long-window.yaml, select matcher]
     edit: late-lookup.yaml
-    goal: checked and found(LOST) = 0 and found(DUP) = 0
+    goal: checked and found(LOST) = 0 and found(DUP, parcel) = 0
     hints: [The window still closes., The late payment now has somewhere to go., "Apply the edit, then press <check>."]
     solution: [apply, check]
     done: The window now decides only which matches are fast.

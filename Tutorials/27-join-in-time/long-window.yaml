@@ -1,6 +1,7 @@
 # The job keeps the first half of a pair for a day.
 name: paid-orders
 summary: A stream job joins orders with their payments.
+max_outage: 3d                          # the topics keep a record for seven days
 rows:
   pair: {by: order_id, states: [ordered, paid], in: matcher, expires: 1d}
 channels:

@@ -39,26 +39,33 @@ extension Evidence {
       if !hasSucceededInRecovery(call, work), state(afterFallbackOf: call, in: work) == .parked { return .parked }
     }
     if isOffPath(step, in: position, item: item) { return .skipped }
-    if isRequestKeyedByWork(work), isDecidedByRecognisedTransaction(step, in: work) { return .superseded }
+    if isRequestKeyedByWork(work), isDecidedByRecognisedTransaction(step, in: position, item: item) {
+      return .superseded
+    }
     return graph.isLeftBehind(step) ? .handled : .lost
   }
 
   /// True if the work skipped a transaction as a repeat, and the step is in it or behind a `stop` in it. The path is
   /// then that of the work that committed it, which has its own gaps.
-  private func isDecidedByRecognisedTransaction(_ step: StepID, in work: WorkRecord) -> Bool {
+  private func isDecidedByRecognisedTransaction(_ step: StepID, in position: Int, item: ItemPath?) -> Bool {
+    let work = record(of: position, item: item)
     let names = catalogue.flow.effects(of: step, hasBegun: true).elements
     if names.contains(where: { isKeyTooCoarse(at: step, for: $0, work.unit.lineage, isSharedOnPurpose: true) }) {
       return false
     }
-    if graph[work.unit.node].work == .transactional, work.begun.isEmpty { return true }
     let steps = catalogue.index.steps(of: work.unit.handler)
+    // An earlier attempt of its own may have committed the transaction, and lost the step.
+    if work.begun.contains(step) || steps.contains(where: { meetsOwnClaim(at: $0, in: position, of: position) }) {
+      return false
+    }
+    if graph[work.unit.node].work == .transactional, work.ended.isEmpty { return true }
     return steps.contains { transaction in
       guard transaction < step, graph[transaction].verb.isTransaction, work.ended.contains(transaction) else {
         return false
       }
       let inner = steps.filter { catalogue.nestings[$0.index].dropFirst().contains(transaction) }
-      let decidesStep = inner.contains(step) || !work.begun.contains(step) && inner.contains { graph[$0].verb.isStop }
-      return decidesStep && !inner.contains(where: work.begun.contains)
+      let decidesStep = inner.contains(step) || inner.contains { graph[$0].verb.isStop }
+      return decidesStep && !inner.contains(where: work.ended.contains)
     }
   }
 

@@ -116,6 +116,7 @@ struct WorkRecord: Sendable {
   mutating func noteAbandonment(at step: EventStep) {
     // The crash may have come between the journal entry and its confirmation.
     if acceptedAt < 0 { acceptedAt = step }
+    interruptedAt = step
     rare.isAbandoned = true
   }
 

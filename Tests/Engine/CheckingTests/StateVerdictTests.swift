@@ -34,6 +34,17 @@ import Testing
     #expect(try JudgedRun(text("two-exactly-once-jobs.yaml"), "{duplicate: clean}").outcome == [.dup])
   }
 
+  @Test func aConditionHoldsByTheStateInWhichItsRowExpired() throws {
+    let run = try JudgedRun(text("join-earlier-life.yaml"), "{crash: billing, before: work, restart: 6m}")
+    #expect(run.outcome == [.state])
+    #expect(run.report.anomalies.first?.account?.history == ["missing", "ordered", "(expires)", "paid"])
+  }
+
+  @Test func oneRequestTestsTheRangeOfAUniqueField() throws {
+    let report = Lab.check(try graph(text("count.yaml")).loaded, CheckOptions(run: RunOptions(logs: .ideal)))
+    #expect(report.verdict(failOn: .error) == .pass)
+  }
+
   @Test func onlyTheOutageOfAProducerClosesAWindow() throws {
     let design = try text("join-window-closes.yaml")
     #expect(try JudgedRun(design, "{crash: matcher, after: work, restart: 1h}").violated.isEmpty)

@@ -10,5 +10,5 @@ nodes:
     trigger: orders
     concurrency: 2
     do: [{read: cached, missing: [{call: prices}, {write: cached}]}, {effect: charge, key: order_id}]
-  prices: {kind: external}
+  prices: {do: [{compute: look_up}]}
 expect: {once: [charge]}

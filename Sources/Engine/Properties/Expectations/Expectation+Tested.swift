@@ -122,6 +122,9 @@ extension GraphIndex {
     let start = graph.rows[row].initial == .missing ? 0 : Int(graph.rows[row].initial.raw)
     let moves = [(room: Int(range.upperBound) - start, by: up), (room: start - Int(range.lowerBound), by: down)]
     let needed = moves.filter { $0.by > 0 }.map { $0.room / $0.by + 1 }.max() ?? 0
+    // Only different entry points share a unique field, so no larger load would move the row further.
+    let isUnique = graph.requestField(of: graph.rows[row].field).map(graph.workflow.unique.contains) ?? false
+    if isUnique, needed > graph.workflow.entryPoints.count { return nil }
     return needed > (load.same.contains(graph.rows[row].field) ? load.count : 1) ? needed : nil
   }
 }

@@ -38,7 +38,7 @@ struct AnomalyEvents {
     case .ooo: return event.isEffect && isMember && rival(of: position) != nil
     case .diverge:
       let decides = event.isOne(of: .chose) && (isMember || event.node == anomaly.subject)
-      return (decides || event.isEffect && isMember) && rival(of: position) != nil
+      return (decides || event.isEffect && member(event) != nil) && rival(of: position) != nil
     case .state where anomaly.account?.reason == .forbiddenEffect: return event.isEffect && isMember
     case .state where anomaly.account?.reason == .preconditionMissing:
       guard event.changesState, event.object == anomaly.account?.other else { return false }
@@ -50,6 +50,11 @@ struct AnomalyEvents {
         && [nil, event.links.work].contains(anomaly.origin?.work)
     case .lost, .orphan, .overload, .partial, .saga, .stuck: return false
     }
+  }
+
+  /// The name by which the anomaly knows an effect. A message can also be known by its `event`.
+  private func member(_ event: TraceEvent) -> String? {
+    [event.eventName, event.object].compactMap { $0 }.first(where: members.contains)
   }
 
   private func meetsPrecondition(_ earlier: TraceEvent, of event: TraceEvent) -> Bool {
@@ -71,7 +76,7 @@ struct AnomalyEvents {
       let isSame = other.subject == event.subject
       return switch anomaly.code {
       case .dup: isSame
-      case .diverge: !isSame && members.contains(other.object)
+      case .diverge: member(other) != nil && member(other) != member(event)
       case .ooo: isSame && other.root ?? 0 > event.root ?? 0
       case .stale, .state: isSame && other.step < event.step && other.key == event.key
       case .lost, .orphan, .overload, .parked, .partial, .saga, .stuck: false
@@ -88,7 +93,7 @@ struct AnomalyEvents {
       let keys = Set([anomaly.key] + own.map { trace[$0] }.filter { $0.attempt != nil }.compactMap { $0.key })
       return (0..<(last ?? trace.count)).filter { position in
         let event = trace[position]
-        return (event.changesState || event.isOne(of: .tookSignal)) && members.contains(event.object)
+        return (event.changesState || event.isOne(of: .tookSignal)) && member(event) != nil
           && (event.root == anomaly.origin?.root || event.key.map(keys.contains) == true)
       }
     }

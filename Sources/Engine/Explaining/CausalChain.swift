@@ -54,6 +54,9 @@ public struct CausalChain: Equatable, Sendable {
   /// The effects that stay although the work failed.
   public private(set) var standing: [Int] = []
 
+  /// The names that the anomaly is about.
+  public private(set) var members: [String] = []
+
   public static let mostLinks = 7
 
   public init(to anomaly: AnomalyReport, in whole: [TraceEvent]) {
@@ -66,6 +69,7 @@ public struct CausalChain: Equatable, Sendable {
     let events = AnomalyEvents(anomaly, in: trace)
     root = events.last.flatMap { trace[$0].root } ?? anomaly.origin?.root
     end = events.last
+    members = anomaly.failure.members
     standing = events.standing
     let faults = faultLinks(anomaly.origin?.necessaryFaults)
     let causes = DecidingEvents(of: anomaly, events, hasFault: !faults.isEmpty, in: CausalGraph(trace)).links

@@ -39,7 +39,8 @@ struct DecidingEvents {
     let troubles = troubles.filter {
       !trace[$0.position].isOne(of: .retrying) || !counted.contains(trace[$0.position].site)
     }
-    return (effects + handover + rowResets + rowAccesses + decisions + troubles + endings + loop + blocker + turns)
+    return
+      (effects + handover + recount + rowResets + rowAccesses + decisions + troubles + endings + loop + blocker + turns)
       .grouped { Identity(position: $0.position, role: $0.role) }.map { $0[0] }
   }
 
@@ -79,7 +80,9 @@ struct DecidingEvents {
     let shown = reason == .rowCycles ? changes.prefix(3) : changes.suffix(isAboutRow ? 4 : 1)
     let standing = shown.map { Link(position: graph.origin(ofWrite: $0), rank: isAboutRow ? .cause : .standingEffect) }
     let start = ancestors.first { trace[$0].isOne(of: .started) && trace[$0].root == anomaly.origin?.root }
-    return [events.rival.map(graph.origin), anomaly.code == .ooo ? start : nil].compactMap { $0.map { Link(position: $0) } } + standing
+    return [events.rival.map(graph.origin), anomaly.code == .ooo ? start : nil].compactMap {
+      $0.map { Link(position: $0) }
+    } + standing
   }
 
   /// The message by which unfinished work has set off an effect that stays.
@@ -89,12 +92,25 @@ struct DecidingEvents {
     return links(path.filter { trace[$0].isOne(of: .sent, .published) && isUnfinished($0) }.suffix(1), rank: .cause)
   }
 
+  /// The first work on the way to the anomaly that a counter has counted twice.
+  private var recount: [Link] {
+    let counts = ancestors.filter { trace[$0].counterValue != nil }
+    let repeats = counts.grouped { trace[$0].links.work }.flatMap { $0.dropFirst() }
+    // Each test scans the trace.
+    for second in repeats.prefix(16) {
+      guard let first = trace.earlierCount(repeatedBy: trace[second]) else { continue }
+      return [Link(position: first), Link(position: second)]
+    }
+    return []
+  }
+
   /// The last time that each row was forgotten, with the write that this undid and the step that then missed it.
   private var rowResets: [Link] {
     let resets = ancestors.filter { trace[$0].resetsRow }.grouped { Series(trace[$0]) }.compactMap { $0.last }
     return resets.flatMap { reset -> [Link] in
       let next = ancestors.first { graph.parents[$0].dependency == reset && trace[$0].attempt != nil }
-      let around = [graph.parents[reset].dependency, next].compactMap { $0 }
+      let write = sequence(first: reset) { graph.parents[$0].dependency }.first { trace[$0].writesRow }
+      let around = [write, next].compactMap { $0 }
       // A replay usually repairs a rollback.
       let isRollback = trace[reset].isOne(of: .rowRolledBack)
       return [Link(position: reset, rank: isRollback ? .cause : .essential)]
@@ -164,7 +180,10 @@ struct DecidingEvents {
     if event.isOne(of: .lockExpired, .storedAgain, .redriven, .resumedRun, .rerun, .caught, .deadlinePassed) {
       return true
     }
-    if event.isOne(of: .requeued, .storedUncommitted) { return true }
+    if event.isOne(of: .requeued) { return true }
+    if event.isOne(of: .storedUncommitted) {
+      return !trace[position...].contains { $0.isEffect && $0.links.message == event.links.message }
+    }
     guard let unfinished, anomaly.code != .orphan else { return false }
     if event.isOne(of: .discarded, .expired, .passedOver, .timerMissed, .joinedRun, .serverStoredStart) { return true }
     if event.isOne(of: .skippedRecord, .skippedUnprocessed, .abandoned) { return true }
@@ -240,14 +259,22 @@ struct DecidingEvents {
 
   private func repeatsWork(_ position: Int) -> Bool {
     let event = trace[position]
-    guard event.isOne(of: .restarted) else {
-      return event.isOne(of: .retrying, .rewound, .blockRestarted) || event.isOne(of: .delivered) && event.count > 1
-    }
+    if event.isOne(of: .delivered) { return event.count > 1 || isReplay(position) }
+    guard event.isOne(of: .restarted) else { return event.isOne(of: .retrying, .rewound, .blockRestarted) }
+    if ancestors.contains(where: { trace[$0].isOne(of: .abandoned) && trace[$0].place == event.place }) { return false }
     // A restart also makes a channel redeliver, which has a link of its own.
     return (ancestors + [events.last].compactMap { $0 }).contains {
       graph.parents[$0].trigger == position && trace[$0].place == event.place && !trace[$0].isAboutRecord
-        && trace[$0].root != nil && !trace[$0].isOne(of: .abandoned)
+        && trace[$0].root != nil
     }
+  }
+
+  /// A job that restarts gets the records since its checkpoint again, and their channel does not count that.
+  private func isReplay(_ delivery: Int) -> Bool {
+    let parents = graph.parents[delivery]
+    guard let restart = parents.trigger, let earlier = parents.previous else { return false }
+    let isConsumerRestart = trace[restart].isOne(of: .restarted) && trace[restart].place != trace[delivery].place
+    return isConsumerRestart && trace[earlier].isOne(of: .delivered)
   }
 
   private func isEndless(_ last: Int) -> Bool {

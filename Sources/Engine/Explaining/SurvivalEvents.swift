@@ -58,7 +58,7 @@ struct SurvivalEvents {
   var links: [Link] {
     // Where a sweep has started the work again, the redelivery before it has achieved nothing.
     let sweep = sweep
-    let restarts = (sweep.isEmpty ? redelivery : sweep) + retries + journal + server + outbox + rowReset
+    let restarts = rowReset + (sweep.isEmpty ? redelivery : sweep) + retries + journal + server + outbox
     let guards = guards
     let turns = (restarts + guards + setbacks).reduce(into: [Link]()) { kept, link in
       if !kept.contains(where: { $0.position == link.position && $0.role == link.role }) { kept.append(link) }
@@ -99,7 +99,10 @@ struct SurvivalEvents {
     let next = deliveries.dropFirst().first ?? last
     var found = start < deliveries[0] ? [link(start, .kept, rank: .cause)] : []
     if wait >= Self.shortestWait {
-      found.append(link(max(start, faults.last { $0 < next } ?? 0), .waiting(since: start, until: last)))
+      let fault = max(start, faults.last { $0 < next } ?? 0)
+      // What a crash takes back is told before the wait.
+      let losses = trace[(fault + 1)...].prefix { $0.resetsRow && $0.step == trace[fault].step }
+      found.append(link(fault + losses.count, .waiting(since: start, until: last)))
     }
     return found + [link(next, deliveries.count > 1 ? .redelivery(last: last) : .plain, count: deliveries.count - 1)]
   }
@@ -123,7 +126,7 @@ struct SurvivalEvents {
       if let crash = faults.first(where: { $0 > start && trace[$0].links.interrupted.contains(work) }),
         let next = later.first(where: { $0 > crash })
       {
-        if trace[next].isOne(of: .abandoned) { return [link(start, .kept)] }
+        if later.contains(where: { trace[$0].isOne(of: .abandoned) }) { return [link(start, .kept)] }
         let restart = trace.end(ofFault: crash).flatMap { $0 < next ? Link(position: $0) : nil }
         return [link(start, .kept), restart ?? link(next, .plain)]
       }
@@ -165,7 +168,7 @@ struct SurvivalEvents {
     let writes = own.filter { trace[$0].writesRow }
     for reset in 0..<(own.last ?? 0) where trace[reset].resetsRow {
       guard let write = writes.last(where: { $0 < reset && trace[$0].isAbout(sameAs: trace[reset]) }) else { continue }
-      return [Link(position: write, rank: .cause), Link(position: reset)]
+      return [Link(position: write), Link(position: reset)]
     }
     return []
   }

@@ -15,6 +15,17 @@ extension [TraceEvent] {
     CausalGraph(self).ancestors(of: [position], isDirect: true).map { self[$0] }
   }
 
+  /// The write by which another attempt at the same work has already changed this counter; nil if there is none, or it
+  /// was taken back.
+  package func earlierCount(repeatedBy write: TraceEvent) -> Int? {
+    let earlier = indices.reversed().lazy.filter { self[$0].step < write.step && self[$0].isAbout(sameAs: write) }
+    return earlier.prefix { !self[$0].resetsRow }.first { position in
+      let other = self[position]
+      let isSameStep = other.verb == write.verb && other.site == write.site && other.links.work == write.links.work
+      return isSameStep && other.owner?.attempt != write.owner?.attempt && other.detail != write.detail
+    }
+  }
+
   /// The name of a request, such as `web-1`.
   package func name(ofRequest root: UInt64?) -> String? { first { $0.root == root && $0.namesRequest }?.key }
 
@@ -54,6 +65,8 @@ extension TraceEvent {
   var isIntention: Bool { isOne(of: .willBeAnswered, .willBeIgnored, .willBeAnsweredLate) }
   var changesState: Bool { isEffect || isOne(of: .movedRow) }
   var writesRow: Bool { attempt != nil && isOne(of: .wrote, .movedRow, .stagedRow) }
+  /// The value that a write gives to a counter; nil for other events.
+  package var counterValue: Int? { if writesRow, case .state(let state) = detail { Int(state) } else { nil } }
   /// True if a row goes back to an earlier state without a write.
   package var resetsRow: Bool { isOne(of: .rowRolledBack, .rowLost, .rowExpired, .windowClosed) }
   /// True for what a channel does about a record for one consumer.

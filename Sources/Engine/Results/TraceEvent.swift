@@ -147,6 +147,8 @@ public struct TraceEvent: Equatable, Codable, Sendable {
   public var key: String?
   /// The innermost item or turn of an effect: `part-1.2`.
   public var item: String?
+  /// The `event` of a message that is sent or published.
+  public var eventName: String?
   public var detail: Detail?
   /// The number of the action in which the event happened, from 1. Never decreases along a trace.
   public var step = 0

@@ -15,8 +15,6 @@ package struct BoxProgress {
   /// Those of the handlers that have begun, without the compensations that have not.
   private let marks: [StepMark]
   private let glyphs: GlyphSet
-  /// Those that live in the node.
-  private let rows: [RowPicture]
 
   /// One for the whole node.
   let mark: StepMark
@@ -26,7 +24,6 @@ package struct BoxProgress {
     guard let request = state.request, box.kind != .group, case .node(let node) = box.id else { return nil }
     let graph = state.graph
     glyphs = state.glyphs
-    rows = state.rows.filter { $0.owner == node }
     marks = graph[node].handlers.filter(request.handlers.contains).flatMap(graph.allSteps).compactMap { step in
       request.marks[step] == .notReached && graph.isCompensation(step) ? nil : request.marks[step]
     }
@@ -66,12 +63,7 @@ package struct BoxProgress {
 
   /// For a row of the tree.
   package var pieces: [StyledLine.Piece] {
-    let states = rows.map { row in
-      let mark = RowWords(row: row, glyphs: glyphs).mark
-      return StyledLine.Piece("\(mark.glyph(glyphs)) \(row.name): \(row.current)\(row.remark)", mark.style)
-    }
-    return states
-      + [strip(width: 12), custody.map { .init($0.short, $0.style) }, lock.map { .init($0.long, Style(.warning)) }]
+    [strip(width: 12), custody.map { .init($0.short, $0.style) }, lock.map { .init($0.long, Style(.warning)) }]
       .compactMap { $0 }
   }
 }

@@ -1,8 +1,9 @@
 package import GraphDrawing
 import LabEngine
 package import Primitives
-import ProgressGraph
-import Screen
+package import ProgressGraph
+import Results
+package import Screen
 import Stepping
 import Tracing
 
@@ -12,6 +13,14 @@ extension GraphState {
   package func gauge(of channel: ChannelID) -> String? {
     guard let contents = moment.contents(of: channel), contents.count > 0 else { return nil }
     return ChannelText(contents: contents, width: 12, glyphs: glyphs).rows(atMost: 1).first
+  }
+
+  /// The rows that live in a node, for its line of the tree.
+  package func rowStates(at place: Edge.End) -> [StyledLine.Piece] {
+    rows.filter { $0.owner.map(Edge.End.node) == place }.map { row in
+      let mark = RowWords(row: row, glyphs: glyphs).mark
+      return .init("\(mark.glyph(glyphs)) \(row.name): \(row.current)\(row.remark)", mark.style)
+    }
   }
 
   /// What sets a box apart from a plain service, the most important first.

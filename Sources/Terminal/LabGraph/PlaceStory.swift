@@ -16,7 +16,7 @@ package struct PlaceStory {
   /// By alarm: the effect that it is about, if any.
   private(set) var effects: [String?] = []
   /// The most severe warning in one cell.
-  private(set) var sign: StyledLine.Piece?
+  package private(set) var sign: StyledLine.Piece?
   /// The work that runs, in two cells.
   let count: StyledLine.Piece?
   let isWorking: Bool

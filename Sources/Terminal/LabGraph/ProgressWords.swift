@@ -18,6 +18,7 @@ package struct ProgressWords {
   /// Those of the request, without a channel that has lost records while its broker is away.
   private let stores: [RequestProgress.Store]
   private let lossyChannel: ChannelID?
+  private let crashed: [NodeID]
   /// The work that the sentences are about; nil if no node has any.
   private let subject: RequestProgress.Work?
 
@@ -30,6 +31,7 @@ package struct ProgressWords {
     let stores = request.stores.filter { store in !lossy.contains { store == .channel($0) } }
     self.stores = stores
     lossyChannel = lossy.first
+    crashed = graph.nodeIDs.filter { moment[.node($0)].health == .crashed }
     // A client is selected when the lab opens, but its crash is not the design's concern.
     let served = request.works.filter { graph[$0.node].kind != .client }
     let own = served.filter { graph[$0.node].kind != .external && !$0.held.isFinished }
@@ -73,7 +75,8 @@ package struct ProgressWords {
     if let job = jobs.first(where: { job in
       !request.interrupted.contains(job) && graph[job].channels.contains { stores.contains(.channel($0)) }
     }) {
-      return "waits for the checkpoint of \(graph[graph[job].node].name)"
+      let node = graph[job].node
+      return "waits for the \(crashed.contains(node) ? "restart" : "checkpoint") of \(graph[node].name)"
     }
     if !stores.isEmpty { return "waits for delivery from \(storeNames)" }
     if request.handlers.isEmpty { return "has not started" }

@@ -42,6 +42,16 @@ import Tracing
 
   private func text(_ story: Story) -> [String] { [story.title] + story.lines.map(\.text) }
 
+  /// The comment at the top of each file is the story of its scenario.
+  @Test(arguments: TextFile.names(in: Repository.path("Tests/Fixtures/stories"), ending: ".yaml"))
+  func `rows in nodes and the settings of clients have their stories`(name: String) throws {
+    let design = try #require(TextFile.read(Repository.path("Tests/Fixtures/stories/\(name)")))
+    let expected = design.split(separator: "\n").prefix { $0.hasPrefix("# ") }.map { String($0.dropFirst(2)) }
+    let graph = try #require(Lab.load(Array(design.utf8), file: name).graph)
+    let plan = try #require(Lab.plan(graph, scenario: "story", faults: []))
+    #expect(text(Story(LabSession(graph, plan, RunOptions(logs: .ideal)).explainRun())) == expected)
+  }
+
   @Test(arguments: [
     (
       "{crash: payments, after: stripe}", AnomalyCode.dup, "authorize",

@@ -66,6 +66,7 @@ import Testing
       glyphs: .unicode, width: width, height: height)
     let screen = state.frame().lines().joined(separator: "\n")
     #expect(screen.contains("↶ votes: 1"), "\(screen)")
+    #expect(!screen.contains("the checkpoint of"), "\(screen)")
     if width >= 80 { #expect(screen.contains("checkpoint: 1"), "\(screen)") }
   }
 

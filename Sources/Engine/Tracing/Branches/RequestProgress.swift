@@ -101,7 +101,9 @@ package struct RequestProgress: Sendable {
     where earlier < attempt && record.entries[earlier].handler == handler {
       var former = StepMarks(graph)
       record.steps.mark(&former, of: earlier, in: handler, through: step, graph)
-      for step in skipped where former[step] == .done { marks[step] = .done }
+      let done = skipped.filter { former[$0] == .done }
+      markWritesBeforeCheckpoint(of: earlier, &former)
+      for step in done { marks[step] = former[step] }
     }
   }
 
@@ -111,9 +113,7 @@ package struct RequestProgress: Sendable {
     var marks = StepMarks(graph)
     record.steps.mark(&marks, of: entry.resumes ?? attempt, in: handler, through: step, graph)
     markEarlierEffects(before: attempt, in: handler, &marks)
-    if graph[entry.node].kind == .stream {
-      for write in writesBeforeCheckpoint(of: attempt) where marks[write] == .done { marks[write] = .uncommitted }
-    }
+    markWritesBeforeCheckpoint(of: attempt, &marks)
     guard let held = works.last(where: { $0.held.unit.workID == entry.work })?.held else { return marks }
     if !held.isFinished, isRunning(attempt) { marks.markUncommitted(among: graph.allSteps(of: handler), graph) }
     for position in held.positions { mark(position, in: &marks, graph) }
@@ -124,6 +124,17 @@ package struct RequestProgress: Sendable {
       }
     }
     return marks
+  }
+
+  private func markWritesBeforeCheckpoint(of attempt: Int, _ marks: inout StepMarks) {
+    let graph = record.deployment.graph
+    let entry = record.entries[attempt]
+    guard graph[entry.node].kind == .stream else { return }
+    let hasCrashed = entry.crash.map { $0.step <= step } ?? false
+    for write in writesBeforeCheckpoint(of: attempt) where marks[write] == .done {
+      // Output that a checkpoint has stored still leaves after the crash.
+      marks[write] = hasCrashed && graph[write].verb.output == nil ? .undone : .uncommitted
+    }
   }
 
   /// A stream job applies its writes only at its next checkpoint.

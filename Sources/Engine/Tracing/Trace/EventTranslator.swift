@@ -292,6 +292,7 @@ struct EventTranslator: Sendable {
     let key = graph.label(ofKey: effect.key) + (effect.strand.numbers ?? []).map { "/\($0)" }.joined()
     var event = TraceEvent(lane, .did, .name(graph[effect.name]), for: key)
     event.item = item(of: effect.unit)
+    event.eventName = graph[effect.step].verb.event.map { graph[$0] }
     if effect.isCompensation { event.detail = .compensation }
     if count > 1 { event.detail = .repeated(count, isKeyForgotten: effect.isForgotten) }
     if case .write = graph[effect.step].verb { event.verb = .wrote }

@@ -13,6 +13,8 @@ struct RowTranslator: Sendable {
   private var attempts: [WorkUnit: UInt32] = [:]
   /// The steps whose writes wait for a commit.
   private var stagingSteps: Set<StepID> = []
+  /// The rows whose closed window has been traced. Each step meets it again until one writes the row.
+  private var closed: Set<VolatileRows.Row> = []
   private var volatile = VolatileRows()
   private var graph: Graph { deployment.graph }
 
@@ -24,7 +26,11 @@ struct RowTranslator: Sendable {
     attempts[access.unit] = access.attempt
     let step = graph[access.step]
     let key = label(step.row?.field, access.unit.lineage)
-    if let position = step.row?.declared { track(access, of: .init(position: position, key: key), on: machine) }
+    if let position = step.row?.declared {
+      let row = VolatileRows.Row(position: position, key: key)
+      if access.outcome == .expired, !closed.insert(row).inserted { return nil }
+      track(access, of: row, on: machine)
+    }
     guard let verb = verb(for: access), let name = step.rowName else { return nil }
     var event = TraceEvent(deployment.lane(of: machine), verb, .name(graph[name]), for: key)
     event.attempt = access.attempt
@@ -88,10 +94,12 @@ struct RowTranslator: Sendable {
   private mutating func track(_ access: RowEvent, of row: VolatileRows.Row, on machine: MachineID) {
     let state = RowState(raw: access.state)
     if access.outcome == .staged {
+      closed.remove(row)
       stagingSteps.insert(access.step)
       volatile.stage(row, as: state, by: access.unit.workID, on: machine)
     }
     guard access.outcome == .wrote else { return }
+    if !stagingSteps.contains(access.step) { closed.remove(row) }
     switch graph.storage(ofRow: row.position) {
     case .job: volatile.commit(row, as: state, by: access.unit.workID, on: machine)
     case .memory: volatile.setInMemory(row, to: state, on: machine)
@@ -122,6 +130,7 @@ struct RowTranslator: Sendable {
   /// An event for each row that a crash or a rollback of this machine changes.
   mutating func losses(on machine: MachineID) -> [TraceEvent] {
     let changes = volatile.discard(on: machine, in: graph)
+    closed.subtract(changes.map(\.row))
     return changes.map { row, state in
       let declared = graph.rows[row.position]
       let verb: TraceEvent.Verb = declared.isInMemory ? .rowLost : .rowRolledBack

@@ -1,6 +1,7 @@
 package import ClusterModel
 package import GraphNodes
 import LabEngine
+import MachineContract
 package import Primitives
 package import Results
 package import Simulation
@@ -59,8 +60,11 @@ package struct TraceRecorder: Sendable {
     if case .duplicate = action, cause != nil || keepsOnlyFaults {
       append(TraceEvent(.network, .duplicated), at: time, cause: cause)
     }
+    let abandons = happened.contains { if case .observed(_, .work(.client(.abandoned))) = $0 { true } else { false } }
     for (position, event) in happened.enumerated() {
       var traced = translator.event(for: event)
+      // Such a node only reads its journal, and goes past no step.
+      if abandons, traced?.verb == .replayed { traced = nil }
       if !owners.isEmpty { traced?.owner = owners[position] }
       if linksCauses {
         let links = linker.links(of: event, in: translator.graph)

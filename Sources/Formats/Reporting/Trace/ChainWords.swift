@@ -82,6 +82,9 @@ struct ChainWords {
     }
     if event.isOne(of: .movedRow, .stagedRow) { return "\(node) writes \(object)\(storage(of: event))" }
     if event.verb == .did, event.object == event.node { return "\(node) handles the call" }
+    if let name = event.eventName, chain.members.contains(name) {
+      return "\(node) \(event.verb == .sent ? "sends" : "publishes") \(shortName(name)) to \(object)"
+    }
     let verbs: [TraceEvent.Verb: String] = [
       .wrote: "writes", .sent: "sends to", .published: "publishes to", .chose: "decides on", .called: "calls",
     ]
@@ -169,15 +172,10 @@ struct ChainWords {
     return phrases[event.verb]
   }
 
-  /// A write of a counter. Only the same work can repeat it: other records are meant to be counted too.
+  /// A write of a counter. Nil for other events.
   private func count(_ event: TraceEvent) -> String? {
-    guard case .state(let value) = event.detail, Int(value) != nil else { return nil }
-    let earlier = trace.prefix { $0.step < event.step }.reversed().filter { $0.isAbout(sameAs: event) }
-    let isRepeat = earlier.prefix { !$0.resetsRow }.contains { other in
-      let isSameStep = other.verb == event.verb && other.site == event.site && other.links.work == event.links.work
-      return isSameStep && other.owner?.attempt != event.owner?.attempt && other.detail != event.detail
-    }
-    guard isRepeat else { return action(event) + request(of: event) }
+    guard let value = event.counterValue else { return nil }
+    guard trace.earlierCount(repeatedBy: event) != nil else { return action(event) + request(of: event) }
     return "\(worker(event)) counts the same work again\(request(of: event)), so \(shortName(event.object)) is \(value)"
   }
 
@@ -212,11 +210,11 @@ struct ChainWords {
       .restarted: "\(node) restarts and resumes the work",
       .rewound: "\(node) rolls back to its checkpoint",
       .scanned: "\(node) scans \(object) and selects the row",
-      .skippedRecord: "\(node) skips the failed record\(self.request(of: event)) without a retry",
+      .skippedRecord: "\(node) catches the error\(self.request(of: event)), and does not retry the record",
       .skippedUnprocessed: "\(node) skips the rest of its poll, with \(request) (on_error: skip_rest)",
       .requeued: "\(object) shuts down, and puts its unfinished work back",
-      .storedUncommitted: "\(node) hands out a record that is not committed (isolation: read_uncommitted)",
-      .abandoned: "\(node) restarts, but nothing resumes the run (on_restart: abandon)",
+      .storedUncommitted: "\(node) hands out a record that is never committed (isolation: read_uncommitted)",
+      .abandoned: "\(node) restarts without resuming its open run (on_restart: abandon)",
       .redriven: "an operator redrives \(request)",
       .resumedRun: "an operator resumes \(request)",
       .rerun: "an operator reruns \(request)",

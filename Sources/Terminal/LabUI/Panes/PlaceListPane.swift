@@ -48,7 +48,7 @@ struct PlaceListPane {
       var line = heads[position]
       line.append(String(repeating: " ", count: max(0, column - widths[position]) + 1))
       let alarms = alarms(of: entry)
-      let parts = alarms + traffic(to: entry) + details(of: entry)
+      let parts = condition(of: entry, alarms) + traffic(to: entry) + details(of: entry)
       line.pieces += parts.filter { !$0.text.isEmpty }.map { .init($0.text + "  ", $0.style) }
       let edge = entry.isRepeat ? entry.link.flatMap(state.scene.edge) : nil
       return Row(
@@ -119,6 +119,16 @@ struct PlaceListPane {
     let parks = entry.box.map { diagram.boxes[$0].deadLetters } ?? []
     let isTroubled = !parks.isEmpty || places.contains { troubled.contains($0) || state.moment[$0].health != .up }
     return entry.isRepeat || !isTroubled ? own : own + PlaceStory(of: places, parkingIn: parks, in: map).alarms
+  }
+
+  /// The alarms, and the rows that live in the node. In a narrow pane their words would push those out of sight, so a
+  /// sign goes first in their place.
+  private func condition(of entry: CallTree.Entry, _ alarms: [StyledLine.Piece]) -> [StyledLine.Piece] {
+    let states = entry.isRepeat || map.overlay != nil ? [] : map.rowStates(at: entry.place)
+    guard !states.isEmpty, state.width < 80, let sign = PlaceStory(of: [entry.place], in: map).sign else {
+      return alarms + states
+    }
+    return [sign] + states + alarms
   }
 
   /// The messages between a row and the row that it hangs on.

@@ -1,0 +1,5 @@
+nodes:
+  web: {kind: client, do: [{call: flow}]}
+  flow: {work: durable, on_restart: abandon, do: [{reply: ok}, {effect: charge}, {effect: parcel}]}
+expect: {once: [charge, parcel]}
+scenarios: {story: {faults: [{crash: flow, after: charge}]}}

@@ -1,0 +1,7 @@
+rows: {sent: {by: order_id, in: mailer, memory: true}}
+channels: {mails: {kind: queue, dlq: true, redrive: ops}}
+nodes:
+  web: {kind: client, do: [{send: mails}]}
+  mailer: {trigger: mails, do: [{read: sent, found: [{stop: known}]}, {effect: email}, {write: sent}]}
+expect: {once: [email]}
+scenarios: {story: {faults: [{crash: mailer, after: work}]}}

@@ -1,0 +1,7 @@
+rows: {votes: {by: order_id, range: [0, 2], in: tally}}
+channels: {checks: {kind: topic, dlq: true, redrive: ops}}
+nodes:
+  web: {kind: client, do: [{publish: checks}]}
+  tally: {kind: stream, trigger: checks, do: [{write: votes, add: 1}]}
+expect: {ends: {votes: [1]}}
+scenarios: {story: {faults: [{crash: tally, after: work}]}}

@@ -1,0 +1,7 @@
+channels: {orders: {kind: topic}}
+nodes:
+  web: {kind: client, do: [{publish: orders}]}
+  billing: {trigger: {orders: {on_error: skip_rest, batch: 5}}, do: [{call: pay}]}
+  pay: {do: [{effect: charge, key: order_id}]}
+expect: {once: [charge]}
+scenarios: {story: {load: {count: 3, every: 1ms}, faults: [{down: pay, at: 0s, for: 2s}]}}

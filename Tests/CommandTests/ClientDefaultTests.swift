@@ -87,6 +87,13 @@ import Testing
     #expect(try run("check a.yaml").contains("HW904"))
   }
 
+  @Test func `a budget that ends the trials matters only if they could fail the check`() throws {
+    let json = try run("check a.yaml --format json")
+    let states = try #require(json.firstMatch(of: /"states":\s*(\d+)/).flatMap { Int($0.1) })
+    #expect(try run("check a.yaml --budget \(states + 2) --format concise").contains("was not finished"))
+    try run("check a.yaml --budget \(states + 2) --fail-on warning", exits: 3)
+  }
+
   @Test func `merged shards have the same warning`() throws {
     for part in 1...2 { try run("check a.yaml --shard \(part)/2 --output \(part).json") }
     #expect(try run("merge 1.json 2.json --format concise") == run("check a.yaml --format concise"))

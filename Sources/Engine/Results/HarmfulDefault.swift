@@ -4,6 +4,8 @@ public struct HarmfulDefault: Equatable, Codable, Sendable {
   public var settings: [DefaultName]
   /// The edits: `await: false`.
   public var words: String
+  /// Where to look in the real code.
+  public var realSettings: [String] = []
   /// What the design relies on instead, as clauses.
   public var assumptions: [String]
   /// Its position in `GraphReport.findings`.

@@ -80,6 +80,45 @@ import Tracing
     #expect(try warnings(quick.replacing("pay: {", with: "pay: {latency: 800ms, ")) == ["billing.batch"])
   }
 
+  @Test func `a slow poll has a run, and warns without one where no load reaches it`() throws {
+    let text = try fixture(Self.slowPoll)
+    #expect(try check(text).harmfulDefaults?.first?.run?.load == "{count: 178, every: 50ms}")
+    #expect(try warnings(text.replacing(/\h+web: .*\n/, with: "")) == ["billing.batch"])
+  }
+
+  @Test func `an everyday fault is shown before poison`() throws {
+    #expect(try check(fixture("13-start-without-an-id")).harmfulDefaults?.first?.violation?.cause == .shortFault)
+  }
+
+  @Test func `defaults that harm only together share a warning`() throws {
+    let text = """
+      max_outage: 1m
+      channels: {jobs: {product: sidekiq, max_deliveries: 2, redrive: ops}}
+      nodes:
+        web: {kind: client, do: [{send: jobs}]}
+        worker: {trigger: jobs, ack: after, do: [{call: flow, timeout: none}]}
+        flow:
+          engine: step_functions_express
+          do: [{read: balance, row: account_id}, {write: balance, row: account_id, key: payment_id}]
+      allow: [{rule: HW212, because: only runs count here}]
+      """
+    #expect(try warnings(text) == ["worker.concurrency flow.concurrency"])
+  }
+
+  @Test(arguments: [("effects: {mail: 1}", []), ("result: done", ["shop.await"])])
+  func `a scenario shows harm by its result, not by its counts`(claim: String, expected: [String]) throws {
+    let text = """
+      channels: {mails: {product: rabbitmq, counts: all, dlq: true, redrive: ops}}
+      nodes:
+        web: {kind: client, do: [{call: shop, timeout: 1m}]}
+        shop: {do: [{send: mails}]}
+        mailer: {trigger: mails, do: [{effect: mail, key: id}]}
+      expect: {once: [mail], tolerate: [{anomaly: LOST, because: only the scenario counts here}]}
+      scenarios: {dropped: {faults: [{drop: shop -> mails}], \(claim)}}
+      """
+    #expect(try warnings(text) == expected)
+  }
+
   @Test func `each node has its own warning, whatever aliases it shares`() throws {
     let text = """
       channels: {mails: {product: rabbitmq, counts: all, dlq: true, redrive: ops}}

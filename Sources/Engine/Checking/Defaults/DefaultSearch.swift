@@ -29,11 +29,9 @@ struct DefaultSearch: Sendable {
     self.trial = trial
     var rest: [OpenDefault] = []
     for open in defaults {
-      switch open.key == .poll ? trial.outcome(ofFullPoll: open) : .passes {
-      case .fails(let failure): harmful.append(([open], failure))
-      case .passes: rest.append(open)
-      case .unfinished:
-        unfinished.append(open)
+      if open.key == .poll, let failure = trial.failure(ofFullPoll: open) {
+        harmful.append(([open], failure))
+      } else {
         rest.append(open)
       }
     }

@@ -25,7 +25,6 @@ final class DefaultTrial: Sendable {
     case unfinished
   }
 
-  /// The rule counts every call at its timeout, which 500 calls in a row do not take. A `BacklogRun` decides instead.
   private static let slowWorkCode = "HW106"
 
   private let loaded: LoadedGraph
@@ -50,15 +49,22 @@ final class DefaultTrial: Sendable {
   func outcome(with defaults: [OpenDefault]) -> Outcome {
     guard pace() == .goOn, let edited = loaded.running(with: defaults) else { return .unfinished }
     let hasFailed = Atomic(false)
+    let hasViolation = Atomic(false)
     var observer = FindingsObserver { found in
-      if found.contains(where: self.isNew) { hasFailed.store(true, ordering: .relaxed) }
+      for violation in found where self.isNew(violation) {
+        hasViolation.store(true, ordering: .relaxed)
+        if violation.cause <= .shortFault { hasFailed.store(true, ordering: .relaxed) }
+      }
     }
     observer.beforeSearch = { report in
       if self.failedScenario(in: report) != nil { hasFailed.store(true, ordering: .relaxed) }
     }
     // On one thread, so that the first failure is the same for any number of jobs.
-    let report = Lab.check(edited, options, onFindings: observer) { _ in
-      hasFailed.load(ordering: .relaxed) ? .stop : self.pace()
+    let report = Lab.check(edited, options, onFindings: observer) { progress in
+      // A failure by poison is easily dismissed, so the other short faults still get their turn.
+      let isPastShortFaults = progress.round.map { $0 > .shortFaults } ?? true
+      let isDecided = hasFailed.load(ordering: .relaxed) || isPastShortFaults && hasViolation.load(ordering: .relaxed)
+      return isDecided ? .stop : self.pace()
     }
     if let found = report.search?.violations.filter(isNew).min(by: { $0.cause < $1.cause }) {
       return .fails(failure(of: outlastingProducer(found, defaults, in: edited) ?? found))
@@ -68,23 +74,17 @@ final class DefaultTrial: Sendable {
     return brokenRule(in: report).map(Outcome.fails) ?? .passes
   }
 
-  /// The search has too few requests to fill a poll.
-  func outcome(ofFullPoll open: OpenDefault) -> Outcome {
-    guard pace() == .goOn, let edited = loaded.running(with: [open]), let graph = edited.graph else {
-      return .unfinished
-    }
+  /// A run for HW106, since the search has too few requests to fill a poll.
+  func failure(ofFullPoll open: OpenDefault) -> Failure? {
+    guard pace() == .goOn, let edited = loaded.running(with: [open]), let graph = edited.graph else { return nil }
     let slow = RuleBook.judge(graph, options.rules ?? RuleOptions()).filter {
       $0.code == Self.slowWorkCode && $0.because == nil
     }
-    var result = Outcome.passes
     for channel in open.channels where slow.contains(where: { $0.subject == graph[channel].name }) {
-      switch BacklogRun(loaded: edited, node: open.node, channel: channel, options: options.run).outcome(pace: pace) {
-      case .fails(let failure): return .fails(failure)
-      case .unfinished: result = .unfinished
-      case .passes: break
-      }
+      let backlog = BacklogRun(loaded: edited, node: open.node, channel: channel, options: options.run)
+      if let failure = backlog.failure(pace: pace) { return failure }
     }
-    return result
+    return nil
   }
 
   /// A known failure is new if it takes a milder fault than before.
@@ -101,7 +101,9 @@ final class DefaultTrial: Sendable {
       let site = defaults[0].sites.first(where: { $0.channel.map { graph[$0].name } == found.subject }),
       let limit = site.real.givesUpAfter
     else { return nil }
-    let outage: YamlValue = ["down": .string(found.subject), "at": "0s", "for": .word((limit * 2).written)]
+    let outage: YamlValue = [
+      "crash": .string("\(found.subject)/broker"), "at": "0s", "restart": .word((limit * 2).written),
+    ]
     guard case .success(let fault) = GraphReader.decodeFault(outage.text(isJSON: false), in: graph) else { return nil }
     var longer = found
     longer.faults = [FaultText(graph: graph).named(fault)]
@@ -137,7 +139,7 @@ final class DefaultTrial: Sendable {
       let isKnown = original.findings.contains {
         $0.code == finding.code && $0.subject == finding.subject && $0.severity == .error
       }
-      return !isKnown && finding.code != Self.slowWorkCode && RuleBook.guide(to: finding.code) != nil
+      return !isKnown && RuleBook.guide(to: finding.code) != nil
     }
     return new.map { Failure(harm: "rule \($0.code) fails, although no run did: \($0.message)") }
   }

@@ -28,8 +28,8 @@ struct DefaultWords {
   func hint(_ defaults: [OpenDefault]) -> String {
     defaults.map { open in
       let setting = open.sites.map(\.real.realSetting).withoutRepeats.joined(separator: " and ")
-      return "look at \(setting), then state \(place(of: open)): `\(open.key.rawValue): \(carefulValue(of: open))` "
-        + "was checked, and the default is `\(open.sites[0].real.written)`"
+      return "look at \(setting), then write \(statement(of: open)), or the value that you find "
+        + "(by default `\(open.sites[0].real.value)`)"
     }.joined(separator: "; ")
   }
 
@@ -59,12 +59,13 @@ struct DefaultWords {
     }
   }
 
-  private func place(of open: OpenDefault) -> String {
+  /// The careful value, and where it goes.
+  private func statement(of open: OpenDefault) -> String {
     let channels = open.channels.map { graph[$0].name }
-    if open.key == .confirmation { return "it on each step that sends to \(list(channels))" }
-    guard open.key.isOfReader else { return "it on \(list([graph[open.node].name]))" }
-    let readers = channels.map { "\(clipped($0)): {\(open.key.rawValue): VALUE}" }.joined(separator: ", ")
-    return "it as `trigger: {\(readers)}`"
+    let setting = "\(open.key.rawValue): \(carefulValue(of: open))"
+    if open.key == .confirmation { return "`\(setting)` on each step that sends to \(list(channels))" }
+    guard open.key.isOfReader else { return "`\(setting)` on \(list([graph[open.node].name]))" }
+    return "`trigger: {\(channels.map { "\(clipped($0)): {\(setting)}" }.joined(separator: ", "))}`"
   }
 
   private func list(_ names: [String]) -> String { enumerated(names.map { "`\(clipped($0))`" }, limit: 4) }

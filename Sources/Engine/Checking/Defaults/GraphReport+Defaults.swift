@@ -73,11 +73,13 @@ extension LoadedGraph {
       settings: defaults.map(words.name),
       words: defaults.flatMap(\.sites).map(\.real.written).withoutRepeats.joined(separator: ", "),
       assumptions: words.assumptions(defaults))
+    harm.realSettings = defaults.flatMap(\.sites).map(\.real.realSetting).withoutRepeats
     harm.logs = options.logs
     harm.run = failure.run
     harm.run?.seed = failure.run?.seed ?? options.seed
     harm.run?.realDefaults = defaults.map(words.name)
-    if let found = failure.violation, let edited = running(with: defaults), var tracer = FailureTracer(edited, options) {
+    if let found = failure.violation, let edited = running(with: defaults), var tracer = FailureTracer(edited, options)
+    {
       tracer.isBrief = true
       harm.violation = tracer.traced(found, pace: pace)
     }

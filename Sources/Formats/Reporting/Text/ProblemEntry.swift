@@ -210,8 +210,8 @@ extension Problem {
     switch source {
     // Each note says what was left out of the check, so no note stands for another.
     case .file(let found): severity == .note || token.isEmpty ? message : found.hint ?? message
-    // Each default has its own run and its own key.
-    case .finding where harmfulDefault != nil: message
+    // The nodes that leave the same default open share an entry.
+    case .finding where harmfulDefault != nil: harmfulDefault?.realSettings.joined() ?? message
     // A stale baseline entry has a fingerprint as its subject, and only its message says what it is about.
     case .finding: span?.file != nil && code.hasPrefix("HW9") ? message : ""
     case .violation(let violation) where violation.breaksRidesOut: "rides_out"

@@ -25,7 +25,8 @@ struct VerdictLine {
     }
     if !harmful.isEmpty {
       let keys = harmful.flatMap(\.settings).map { "\(clipped($0.node)).\($0.key)" }
-      details.append("it fails with the real default of \(enumerated(keys, limit: 3)) (\(RuleBook.clientDefaultCode))")
+      details.append(
+        "would fail with the real default of \(enumerated(keys, limit: 3)) (\(RuleBook.clientDefaultCode))")
     }
     if !graph.weakened.isEmpty { details.append("on weakened logs") }
   }

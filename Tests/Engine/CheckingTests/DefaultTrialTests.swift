@@ -86,6 +86,21 @@ import Tracing
     #expect(try warnings(text.replacing(/\h+web: .*\n/, with: "")) == ["billing.batch"])
   }
 
+  @Test func `the key of a call states the id of the run`() throws {
+    let text = try fixture("13-start-without-an-id")
+    #expect(try warnings(text.replacing("retry: 2", with: "retry: 2, key: order_id")) == [])
+  }
+
+  @Test func `a row in a node assumes nothing of a database`() throws {
+    let text = """
+      rows: {cached: {by: id, states: [full], in: shop, memory: true}}
+      nodes:
+        web: {kind: client, do: [{call: shop}]}
+        shop: {do: [{read: cached}, {write: cached, to: full}]}
+      """
+    #expect(Lab.check(load(text), Self.options).assumptions == [])
+  }
+
   @Test func `an everyday fault is shown before poison`() throws {
     #expect(try check(fixture("13-start-without-an-id")).harmfulDefaults?.first?.violation?.cause == .shortFault)
   }

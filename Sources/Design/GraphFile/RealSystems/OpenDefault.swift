@@ -91,13 +91,20 @@ private struct OpenDefaultFinder {
     return defaults(ofEngineOf: id).filter { real in
       guard !states(real.key.rawValue, at: id) else { return false }
       return switch real.key {
-      case .startID: node.work == .durable && node.startMemory != StartMemory.none
+      case .startID: node.work == .durable && node.startMemory != StartMemory.none && !areStartsKeyed(id)
       // Whatever takes a run over resumes it.
       case .onRestart: node.work == .durable && node.takeover == .forever
       case .concurrency: node.concurrency == 1
       case .confirmation, .poll, .onError, .isolation: false
       }
     }.map { Site(real: $0) }
+  }
+
+  /// The `key` of a call is the id of the run that it starts. That of a record may only select a partition.
+  private func areStartsKeyed(_ node: NodeID) -> Bool {
+    let calls = graph.steps.map(\.verb).filter { $0.callee.map { graph[$0].node } == node }
+    let readsChannels = graph[node].handlers.contains { !graph[$0].channels.isEmpty }
+    return !readsChannels && !calls.isEmpty && calls.allSatisfy { $0.key.map(graph.isFresh) == false }
   }
 
   private func readerSites(of node: NodeID) -> [Site] {
@@ -113,8 +120,8 @@ private struct OpenDefaultFinder {
   private func defaults(ofJob node: NodeID, reading channel: ChannelID) -> [ClientDefault] {
     guard let engine = RealSystem.engine(of: sources.nodes[node.index].value) else { return [] }
     let isSetByEngine = engine.traits.exactlyOnceReadsCommitted && graph[node].guarantee == .exactlyOnce
-    let isKafka = graph[channel].product?.hasPrefix("kafka") ?? true
-    return isKafka && !isSetByEngine ? engine.client : []
+    let keepsAborted = graph[channel].product == nil || graph[channel].productFacts.keepsAbortedRecords
+    return keepsAborted && !isSetByEngine ? engine.client : []
   }
 
   private func isOpen(_ real: ClientDefault, at id: NodeID, reading channel: ChannelID) -> Bool {

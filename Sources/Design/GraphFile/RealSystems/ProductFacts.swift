@@ -24,6 +24,8 @@ public struct ProductFacts: Sendable {
   /// True if a failure destination other than a bucket gets only a failed batch's stream position, not its records.
   public var deadLettersArePositions = false
   public var offsetKeeper = OffsetKeeper.broker
+  /// True if the records of an aborted transaction stay in the log, where a reader can ask for them.
+  var keepsAbortedRecords = false
   /// The provider's term for the setting that adds a dead-letter queue.
   public var deadLetterSetting = "dead-letter policy"
   /// The graph file settings that the real product does not let its users change.

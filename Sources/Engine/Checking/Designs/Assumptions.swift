@@ -62,7 +62,8 @@ extension Graph {
 
   private var isolationAssumption: String? {
     let used = stepIDs.filter { step in
-      self[step].row != nil && (isInTransaction(step) || self[self[self[step].handler].node].work == .transactional)
+      rowStorage(at: step) == .database
+        && (isInTransaction(step) || self[self[self[step].handler].node].work == .transactional)
     }.compactMap(isolation(around:))
     let levels = Isolation.allCases.filter(used.contains)
     guard !levels.isEmpty else { return nil }
@@ -75,7 +76,7 @@ extension Graph {
   private var freshReadAssumption: String? {
     // A lock, or a stated level, shows that the read goes to the primary.
     let reads = stepIDs.filter { step in
-      self[step].readsRow && self[step].row?.locks == false
+      self[step].readsRow && rowStorage(at: step) == .database && self[step].row?.locks == false
         && nesting(of: step).allSatisfy { self[$0].isolation == nil }
     }
     guard !reads.isEmpty else { return nil }

@@ -39,6 +39,7 @@ import Tracing
   @Test func `the try of a transition fails only if its guard does`() throws {
     let design = """
       rows: {job: {by: id, states: [open, done]}}
+      workflow: {unique: [id]}
       nodes:
         web: {kind: client, do: [{call: api}]}
         api: {do: [{write: job, to: open}, {write: job, from: [done], to: open, else: []}]}

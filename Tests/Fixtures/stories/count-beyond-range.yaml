@@ -3,4 +3,5 @@ channels: {checks: {kind: topic, dlq: true, redrive: ops}}
 nodes:
   web: {kind: client, do: [{publish: checks}]}
   tally: {kind: stream, state: kept, guarantee: at_least_once, trigger: checks, do: [{write: votes, add: 1}]}
+workflow: {unique: [order_id]}
 scenarios: {story: {faults: [{crash: tally, after: work}]}}

@@ -14,4 +14,5 @@ nodes:
       - {when: pass, read: votes, is: {2: [{publish: results, event: accepted}]}}
       - {when: veto, publish: results, event: rejected}
 expect: {exclusive: [[accepted, rejected]]}
+workflow: {unique: [order_id]}
 scenarios: {story: {faults: [{crash: tally, after: votes}]}}

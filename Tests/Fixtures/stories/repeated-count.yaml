@@ -4,4 +4,5 @@ nodes:
   web: {kind: client, do: [{publish: checks}]}
   tally: {kind: stream, state: kept, guarantee: at_least_once, trigger: checks, do: [{write: votes, add: 1}]}
 expect: {ends: {votes: [1]}}
+workflow: {unique: [order_id]}
 scenarios: {story: {faults: [{crash: tally, after: work}]}}

@@ -13,6 +13,7 @@ import Testing
     """
     rows: {votes: {by: order_id, range: [0, 3], in: tally}}
     channels: {checks: {kind: topic}}
+    workflow: {unique: [order_id]}
     nodes:
       web: {kind: client, do: [{publish: checks}, {wait: 5m}, {publish: checks}]}
       tally: {kind: stream, instances: \(instances), trigger: checks, do: [{write: votes, add: 1}]}

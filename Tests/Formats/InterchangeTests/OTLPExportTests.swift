@@ -56,6 +56,20 @@ import Testing
     #expect(try tree(shop, "{crash: shop, after: order}") == "web(shop!timeout(shop!crash), shop(\(committed)))")
   }
 
+  @Test(arguments: [("", true), (", in: shop", false), (", in: shop, memory: true", false)])
+  func `only a row of the database has statements`(keys: String, hasStatements: Bool) throws {
+    let text = """
+      rows: {seen: {by: id\(keys)}}
+      nodes: {\(Self.web), shop: {work: durable, do: [{read: seen}, {write: seen}]}}
+      """
+    let loaded = Lab.load(Array(text.utf8), file: "design.yaml")
+    let request = Lab.plan(loaded, scenario: nil, faults: [], as: "faults")
+    let plan: RunPlan? = if case .plan(let plan) = request { plan } else { nil }
+    let bytes = OTLPExport.bytes(of: loaded, try #require(plan), RunOptions(), style: .parent)
+    let spans = String(decoding: bytes, as: UTF8.self)
+    #expect(spans.contains("seen") && spans.contains("db.system") == hasStatements)
+  }
+
   @Test func `a replay emits nothing`() throws {
     let shop = "shop: {work: durable, do: [{effect: a}, {compute: x}, {effect: b}]}"
     #expect(try tree(shop, "{crash: shop, after: a}").contains("shop!crash(a), shop(b)"))

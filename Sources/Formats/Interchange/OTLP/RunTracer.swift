@@ -77,6 +77,8 @@ struct RunTracer {
     case .attempt(let handler):
       (span.name, span.kind) = (name(of: handler), entry.parent == nil ? .internal : .server)
       if span.kind == .server { span.set("rpc.method", graph[handler].name) }
+    // No database sees a row that lives in a node.
+    case .step(let step) where graph.usesRowInNode(step): span.name = graph[step].label
     case .step(let step): describe(graph[step], in: &span)
     case .commit: describe(query: "COMMIT", of: nil, in: &span)
     case .parking: preconditionFailure("a dead letter has a channel")

@@ -247,8 +247,7 @@ extension ChannelMessage: Fingerprintable {
     fingerprinter.feed(event)
     fingerprinter.feed(effect)
     fingerprinter.feed(invocation)
-    fingerprinter.feed(isCompensation)
-    if isUncommitted { fingerprinter.feed(isUncommitted) }
+    fingerprinter.feed(UInt64(isCompensation ? 1 : 0) | (isUncommitted ? 2 : 0))
     // Inverted, so that a session is never taken for a branch, which is also fed only where there is one.
     if session != 0 { fingerprinter.feed(~session) }
     if strand != .none { fingerprinter.feed(strand) }

@@ -109,7 +109,9 @@ extension BrokerMachine {
   /// The ordering groups that have a batch in flight. A failed batch's records are redelivered together, not singly.
   private func groupsWithBatchOut(_ lane: Int, _ order: TopicOrder) -> Set<UInt64> {
     guard candidates(for: lane).contains(where: { rows[$0].reader.batch > 1 }) else { return [] }
-    let leased = (lanes[lane].all(.held) + lanes[lane].all(.returned)).filter { holdsUp(lane, $0) }
+    let leased = (lanes[lane].all(.held) + lanes[lane].all(.returned)).filter {
+      !isFilling(lane, $0) && !isSetAside(lane, $0)
+    }
     return Set(leased.compactMap { group(of: lanes[lane].entries[$0], in: order) })
   }
 

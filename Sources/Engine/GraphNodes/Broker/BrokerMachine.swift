@@ -334,6 +334,7 @@ extension BrokerMachine {
     serve(into: &out)
   }
 
+  @inline(__always)
   private func confirm(_ message: ChannelMessage, into out: inout LabOutbox) {
     guard let position = storing.firstIndex(where: { $0.message.id == message.id }) else { return }
     for sender in storing.remove(at: position).senders { out.send(.stored(message: message.sentID), to: sender) }

@@ -84,5 +84,5 @@ extension StoredTrigger {
 
 extension Node {
   /// A durable node acknowledges each record once the start of its run is journaled, unless it has `ack: end`.
-  var splitsBatches: Bool { work == .durable && acknowledgement != .end }
+  var splitsBatches: Bool { @inline(__always) get { work == .durable && acknowledgement != .end } }
 }

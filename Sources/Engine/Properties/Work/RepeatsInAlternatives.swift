@@ -3,6 +3,7 @@ import Primitives
 import ProgressGraph
 
 /// DUP: two attempts took ways that exclude each other, and each way applied the effect, itself or through its calls.
+/// Or a block applied it, and the block's `on_error` did so again.
 ///
 /// `EffectSharing` pairs the steps of such ways by their order. That fails if a step on one way did not run, or if one
 /// way has a fan-out. This compares the steps that did run.
@@ -19,13 +20,23 @@ func repeatsInAlternatives(_ evidence: Evidence, besides known: [Anomaly]) -> [A
   for (position, effect) in ledger.effects.enumerated() where !evidence.isUndone[position] {
     guard let effectClass = catalogue.classes[effect.step.index] else { continue }
     for (work, step) in evidence.steps(above: effect)
-    where ledger.works[work].arrivals > 1 || evidence.graph.activity(around: step) != nil {
+    where ledger.works[work].arrivals > 1 || evidence.graph.activity(around: step) != nil
+      || catalogue.catchingBlock(around: step, in: ledger.works[work]) != nil || catalogue.index[step].role == .fallback
+    {
       let place = Place(work: work, effectClass: effectClass)
       let earlier = ways[place, default: []]
       guard !earlier.contains(where: { $0.step == step }) else { continue }
       ways[place] = earlier + [(step, effect)]
       let (name, root) = (effect.identity.name, effect.identity.root)
-      guard let first = earlier.first(where: { catalogue.neverRunTogether($0.step, step) }),
+      let isRetried = ledger.works[work].arrivals > 1 || evidence.graph.activity(around: step) != nil
+      let first = earlier.first { other in
+        let isStandIn =
+          other.step == other.effect.step && catalogue.index.standsIn(step, for: other.step)
+          && other.effect.identity.items == effect.identity.items
+        let isOtherWay = isRetried && catalogue.index.excludes(other.step, step)
+        return (isOtherWay || isStandIn) && !catalogue.areRepeatedTogether(other.step, step)
+      }
+      guard let first,
         !evidence.hasContinued(first.step, applying: name, in: work),
         reported.insert([root, UInt64(name.index)]).inserted
       else { continue }
@@ -48,7 +59,8 @@ extension Evidence {
   /// True if the other way met the effect of this step under its key. It may then add further effects.
   fileprivate func hasContinued(_ first: StepID, applying name: NameID, in work: Int) -> Bool {
     hasRecognised(name, below: work) {
-      catalogue.index.excludes(first, $0) && graph[$0].verb.key == graph[first].verb.key
+      (catalogue.index.excludes(first, $0) || catalogue.index.standsIn($0, for: first))
+        && graph[$0].verb.key == graph[first].verb.key
     }
   }
 
@@ -64,8 +76,8 @@ extension Evidence {
 
 extension EffectCatalogue {
   /// Inside a loop or a fan-out, another turn or branch can take the other way.
-  fileprivate func neverRunTogether(_ one: StepID, _ other: StepID) -> Bool {
+  fileprivate func areRepeatedTogether(_ one: StepID, _ other: StepID) -> Bool {
     let common = nestings[one.index].filter(nestings[other.index].contains)
-    return index.excludes(one, other) && common.allSatisfy { graph[$0].verb.iterations == nil }
+    return common.contains { graph[$0].verb.iterations != nil }
   }
 }

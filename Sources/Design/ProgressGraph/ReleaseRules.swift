@@ -26,6 +26,7 @@ public enum ReleaseRules: Comparable, Sendable {
   /// - A handler that is named like a wait completes it only for its own request.
   /// - A deploy kills a Sidekiq job that outlasts its `grace`, and does not requeue it.
   /// - A Sidekiq worker that restarts does not fetch the waiting jobs at once.
+  /// - If `max_hold` equals the lease, a finished record of a partition can time out before its `commit`.
   case release5
   case current
 }

@@ -99,6 +99,14 @@ import Testing
     #expect(run.rootsOfEffects == Array(1...10) && run.codes.isEmpty)
   }
 
+  @Test(arguments: ["commit: 5s", "commit: 20s", "commit: 5s, on_error: retry, batch: 5"])
+  func `a finished record waits for its commit as long as its consumer lives`(reader: String) throws {
+    let channel = "\(Self.partition), lease: 6s, max_hold: 6s"
+    #expect(try run(reader, on: channel, records: 10, faults: "").rootsOfEffects == Array(1...10))
+    let paused = try run(reader, on: channel, records: 1, faults: "{pause: billing, at: 2s, for: 7s}")
+    #expect(paused.rootsOfEffects == [1, 1])
+  }
+
   @Test func `the hold of the next poll begins when a slow one has ended`() throws {
     let run = try run(
       "on_error: retry, batch: 500, commit: batch", on: Self.shortHold,

@@ -50,8 +50,10 @@ extension BrokerMachine {
     for earlier in recordsCovered(by: entry, in: lane, isOpen: \.isHeld) {
       guard let (number, _) = lanes[lane].entries[earlier].holder else { continue }
       move(lane, earlier, to: .processed(number: number, consumer: consumer))
+      if isKeptBySession(lanes[lane].entries[earlier]) { armLease(lane, earlier, into: &out) }
     }
     move(lane, entry, to: .processed(number: lease, consumer: consumer))
+    if isKeptBySession(lanes[lane].entries[entry]) { armLease(lane, entry, into: &out) }
     offerUntaken(to: consumer, into: &out)
     serve(into: &out)
   }

@@ -16,13 +16,25 @@ extension BrokerMachine {
     isRenewed(by: consumer) || settings.counts == .crashes || settings.onTimeout == .stop
   }
 
+  /// True for a finished record of a partition, whose consumer's session keeps it until the offset is committed,
+  /// although `max_hold` equals the lease and so nothing renews it during the work.
+  @inline(__always)
+  func isKeptBySession(_ entry: LaneEntry) -> Bool {
+    guard case .processed(_, let consumer) = entry.state, !isRenewed(by: consumer) else { return false }
+    // A broker that accepts late acknowledgements times each record, and has no sessions.
+    let hasSessions = settings.kind == .topic && settings.order == .partition && !settings.acceptsLateAcks
+    guard hasSessions, deployment.rules > .release5, case .every = row(of: consumer).reader.commit else { return false }
+    return true
+  }
+
   func isFetched(by consumer: NodeID) -> Bool { deployment[consumer].acknowledgement == .fetch }
 
   /// The time until the broker next checks a delivered record's lease, for expiry or for a heartbeat.
   @inline(__always)
   private func interval(of entry: LaneEntry, at consumer: NodeID) -> SimDuration {
     if isFetched(by: consumer) { return min(settings.lease, Self.pollInterval) }
-    guard isRenewed(by: consumer), entry.isHeld || entry.isProcessed else { return settings.lease }
+    let hasHeartbeats = isRenewed(by: consumer) ? entry.isHeld || entry.isProcessed : isKeptBySession(entry)
+    guard hasHeartbeats else { return settings.lease }
     let untilHold = entry.lease.age < hold ? hold - entry.lease.age : .forever
     guard let lease = settings.lease.finite else { return untilHold }
     return min(SimDuration(microseconds: (lease.microseconds + 2) / 3), lease - entry.lease.silence, untilHold)
@@ -101,7 +113,7 @@ extension BrokerMachine {
     if let end = lanes[lane].entries[entry].lease.end { return expireLease(lane, entry, as: end, into: &out) }
     let record = lanes[lane].entries[entry]
     guard
-      isProbed(consumer) || record.isBuffered || hasSoleWorker(lane)
+      isProbed(consumer) || record.isBuffered || hasSoleWorker(lane) || isKeptBySession(record)
         || settings.acceptsLateAcks && record.lease.isUnreceived
     else {
       return expireLease(lane, entry, as: .lapsed, into: &out)
@@ -123,7 +135,8 @@ extension BrokerMachine {
     if liveness == .holding, isProbed(consumer) || settings.acceptsLateAcks {
       lanes[lane].entries[entry].lease.isUnreceived = false
     }
-    guard isProbed(consumer) else {
+    let isKept = isKeptBySession(lanes[lane].entries[entry])
+    guard isProbed(consumer) || isKept else {
       guard liveness != .gone, lanes[lane].entries[entry].isHeld, hasSoleWorker(lane) else {
         return expireLease(lane, entry, as: .lapsed, into: &out)
       }
@@ -136,7 +149,8 @@ extension BrokerMachine {
     if hold != .forever { state.age = state.age + passed }
     state.silence = liveness == .holding ? .zero : state.silence + passed
     lanes[lane].entries[entry].lease = state
-    let isInWork = liveness == .holding && !(lanes[lane].entries[entry].isProcessed && isRenewed(by: consumer))
+    let isInWork =
+      liveness == .holding && !isKept && !(lanes[lane].entries[entry].isProcessed && isRenewed(by: consumer))
     if state.silence >= settings.lease {
       expireLease(lane, entry, as: .lapsed, into: &out)
     } else if isInWork, state.age >= hold {

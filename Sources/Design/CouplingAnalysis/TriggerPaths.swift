@@ -99,7 +99,9 @@ struct TriggerPaths: Sendable {
   private func isForgetful(_ trigger: Trigger, of handler: HandlerID) -> Bool {
     switch trigger {
     case .cron, .start: true
-    case .channel(let channel): !Consumption(of: channel, by: handler, in: graph).returnsAfterCrash
+    case .channel(let channel):
+      !Consumption(of: channel, by: handler, in: graph).returnsAfterCrash
+        || wiring.skipsDuringOutage(handler, reading: channel)
     case .rpc, .every, .boot, .scan: false
     }
   }

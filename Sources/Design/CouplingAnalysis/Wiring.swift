@@ -103,6 +103,12 @@ public struct Wiring: Sendable {
 
   func calls(by caller: HandlerID) -> [WiredCall] { callsByCaller[caller] ?? [] }
 
+  /// True if the handler fails while one of its callees is down, and its reader then skips the record.
+  public func skipsDuringOutage(_ handler: HandlerID, reading channel: ChannelID) -> Bool {
+    graph.reader(handler, of: channel).skipsFailures
+      && calls(by: handler).contains { $0.isMandatory && graph.givesUpDuringOutage(at: $0.step) }
+  }
+
   /// The nodes that take triggers from outside: what a client or a foreign system addresses, and what a timer fires.
   var entries: [NodeID] {
     let isOutside = graph.nodes.map { $0.kind == .client || $0.kind == .external }

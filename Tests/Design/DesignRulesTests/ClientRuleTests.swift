@@ -56,6 +56,20 @@ import Testing
     #expect(try codes(text) == expected)
   }
 
+  @Test(arguments: [("retry", ""), ("skip", "HW101")])
+  func `a reader that skips is no reliable trigger for its callees`(_ response: String, _ expected: String) throws {
+    let text = """
+      channels: {rides: {kind: topic, dlq: true, redrive: ops}}
+      nodes:
+        gate: {kind: client, do: [{publish: rides}]}
+        billing: {trigger: {rides: {on_error: \(response)}}, do: [{call: pay}]}
+        pay: {do: [{effect: charge, key: id}]}
+      workflow: {start: gate, core: [billing, pay], must_complete: true}
+      expect: {}
+      """
+    #expect(try codes(text) == expected)
+  }
+
   @Test(arguments: [("resume", ""), ("abandon", "HW101 HW107? HW201 HW405")])
   func `a journal helps only if its runs are resumed`(_ response: String, _ expected: String) throws {
     let text = """

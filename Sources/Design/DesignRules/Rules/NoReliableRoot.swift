@@ -9,7 +9,8 @@ enum NoReliableRoot: Rule {
     what: """
       The workflow has `must_complete`, but nothing upstream of a core effect is stored: there is no queue, topic or \
       durable node, and the first handler does not commit its work together with a message. Client retries do not \
-      count, because the client can go away. Nor does a node with `on_restart: abandon`.
+      count, because the client can go away. Nor does a node with `on_restart: abandon`, or a reader that skips a \
+      record when its call fails.
       """,
     why: """
       If the process crashes, the request existed only in its memory, and the user may have closed the page. Nothing \
@@ -36,7 +37,7 @@ enum NoReliableRoot: Rule {
       "Jack Vanlightly, Coordinated Progress (2025): https://jack-vanlightly.com"
     ],
     cause: .failure,
-    anomalies: [.lost, .partial, .saga], remedies: [.durable, .queue])
+    anomalies: [.lost, .partial, .saga], remedies: [.retryInPlace, .durable, .queue])
 
   static func findings(in design: Design) -> [Finding] {
     guard design.graph.workflow.mustComplete else { return [] }
@@ -44,11 +45,14 @@ enum NoReliableRoot: Rule {
     guard let first = uncovered.first else { return formerFindings(in: design) }
     let nodes = uncovered.map { design.node(of: $0.step).name }
     let forgetful = design.index.consumptions().first { !$0.returnsAfterCrash && nodes.contains($0.node.name) }
-    let abandoning = design.graph.nodes.first { node in
-      node.abandonsRuns
-        && design.index.handlers(below: node.handlers.map(\.index)).contains(design.graph[first.step].handler)
+    func leadsToFirst(_ handlers: [HandlerID]) -> Bool {
+      design.index.handlers(below: handlers.map(\.index)).contains(design.graph[first.step].handler)
     }
-    let resuming = abandoning?.adviceToResume
+    let abandoning = design.graph.nodes.first { $0.abandonsRuns && leadsToFirst($0.handlers) }
+    let skipping = design.index.consumptions().first {
+      design.coupling.wiring.skipsDuringOutage($0.handler, reading: $0.reader.channel) && leadsToFirst([$0.handler])
+    }
+    let retrying = skipping.map { "let `\($0.node.name)` retry a record whose call fails (`on_error: retry`)" }
     let fix = forgetful.map {
       "let `\($0.channel.name)` redeliver after a crash: `ack: after`, and a finite `lease`"
     }
@@ -57,7 +61,7 @@ enum NoReliableRoot: Rule {
         nodes[0], "\(listed(uncovered.map(\.name))) must happen, but nothing retries the work after a crash",
         at: .step(first.step), names: nodes + uncovered.map(\.name),
         related: uncovered.dropFirst().prefix(3).map { .init(.step($0.step), "also this step") },
-        fix: resuming ?? fix)
+        fix: abandoning?.adviceToResume ?? fix ?? retrying)
     ]
   }
 

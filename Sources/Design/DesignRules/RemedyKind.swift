@@ -101,6 +101,7 @@ public struct RemedyKind: Hashable, Sendable {
   public static let lockLease = Self(
     "lockLease", "a lock whose lease fits the work", to: "fit the lock's lease to the work")
   public static let expiry = Self("expiry", "a longer `expires`", to: "keep the row for longer", .design)
+  public static let noExpiry = Self("noExpiry", "no `expires`", to: "keep the row forever", .design)
   public static let storedRow = Self("storedRow", "a stored row", to: "keep the row through a restart", .design)
   public static let exactlyOnce = Self("exactlyOnce", "exactly-once processing", to: "count each record once", .design)
   public static let earlySignals = Self(

@@ -15,7 +15,7 @@ import Testing
 
   private func shelf(product: String = "kafka", reader: String = "batch: 1", kind: String = "service") -> String {
     """
-    channels: {prices: {product: \(product), key: sku, log: {protocol: ideal}}}
+    channels: {prices: {product: \(product), key: sku, start: earliest, log: {protocol: ideal}}}
     nodes:
       web: {kind: client, do: [{publish: prices}]}
       shelf: {kind: \(kind), trigger: {prices: {\(reader)}}, latency: 2s, do: [{write: price, key: change_id}]}

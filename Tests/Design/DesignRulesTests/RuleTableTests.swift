@@ -28,7 +28,7 @@ import Testing
   }
 
   @Test func aRuleThatDoesNotExistCannotBeWaived() {
-    let known = Set(RuleBook.guides.map(\.code))
+    let known = Set(RuleBook.guides.map(\.code) + [RuleBook.clientDefaultCode])
     for number in 100..<600 where !known.contains("HW\(number)") {
       let text = "nodes: {a: {do: [{write: b}]}}\nallow: [{rule: HW\(number), because: why}]\n"
       let decoded = GraphReader.decode(text, file: "a.yaml").rejectingUnknownWaivers()

@@ -73,7 +73,8 @@ import Testing
 
   @Test(arguments: [("kinesis", true), ("pubsub", false)])
   func `a dead-letter queue that is code says so`(_ product: String, _ isCode: Bool) throws {
-    let text = "channels: {jobs: {product: \(product)}}\nnodes: {worker: {trigger: jobs, \(Self.mail)}}\n"
+    let text =
+      "channels: {jobs: {product: \(product), start: earliest}}\nnodes: {worker: {trigger: jobs, \(Self.mail)}}\n"
     let draft = try #require(Draft(load(text)))
     let proposal = try #require(Proposer(draft, about: ["jobs"]).proposals(of: .deadLetters).first)
     #expect(proposal.assumptions.contains { $0.contains("code to write") } == isCode)

@@ -4,28 +4,34 @@ name: validation
 max_outage: 1h
 rows:
   passes: {by: order_id, range: [0, 3], in: tally, expires: 1d}
+  veto: {by: order_id, states: [cast], in: tally, expires: 1d}
   order: {by: order_id, states: [open], in: tally, expires: 1d}
   status: {by: order_id, states: [pending, decided], in: view}
+  inspected: {by: order_id, states: [done], in: details}
+  scored: {by: order_id, states: [done], in: fraud}
   stock: {by: order_id, states: [reserved, released], in: inventory}
 workflow: {unique: [order_id]}
+logs:
+  cluster: {protocol: kafka, replicas: 3, min_isr: 2}
 channels:
-  orders: {product: kafka, key: order_id, start: earliest}
-  checks: {product: kafka, key: order_id, start: earliest}
+  orders: {product: kafka, key: order_id, start: earliest, log: cluster, dlq: true, redrive: operations}
+  checks: {product: kafka, key: order_id, start: earliest, log: cluster, dlq: true, redrive: operations}
 nodes:
   web: {kind: client, do: [{call: api, timeout: 10s}]}
   api: {concurrency: 10, do: [{publish: orders, event: created, await: true}]}
   details:
     engine: kafka_streams
     guarantee: exactly_once
-    work: idempotent
     trigger: orders
-    do: [{when: created, publish: checks, event: pass}]
+    do:
+      - {when: created, write: inspected, from: [missing], to: done, else: [{stop: known}]}
+      - {when: created, publish: checks, event: pass}
   fraud:
     engine: kafka_streams
     guarantee: exactly_once
-    work: idempotent
     trigger: orders
     do:
+      - {when: created, write: scored, from: [missing], to: done, else: [{stop: known}]}
       - {when: created, write: spent}
       - when: created
         recorded: true
@@ -44,12 +50,18 @@ nodes:
     engine: kafka_streams
     guarantee: exactly_once
     handlers:
-      orders: [{when: created, write: order, to: open}]
+      orders:
+        - when: created
+          do:
+            - {write: order, from: [missing], to: open, else: [{stop: known}]}
+            - {read: passes, is: {3: [{publish: orders, event: validated}]}}
+            - {read: veto, found: [{publish: orders, event: failed}]}
       checks:
         - when: pass
           do:
             - {write: passes, add: 1}
             - {read: passes, is: {3: [{read: order, found: [{publish: orders, event: validated}]}]}}
+        - {when: fail, write: veto, to: cast}
         - {when: fail, read: order, found: [{publish: orders, event: failed}]}
   view:
     engine: kafka_streams
@@ -63,5 +75,5 @@ expect:
   once: [spent]
   at_most_once: [validated, failed]
   exclusive: [[validated, failed]]
-  implies: [{if: failed, not: {stock: reserved}}, {if: validated, then: {stock: reserved}}]
+  implies: [{if: failed, then: {stock: released}}, {if: validated, then: {stock: reserved}}]
   ends: {status: [decided]}

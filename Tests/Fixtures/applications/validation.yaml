@@ -3,8 +3,9 @@
 name: validation
 max_outage: 1h
 rows:
-  passes: {by: order_id, range: [0, 6], in: tally, expires: 5m}
-  # The order's side of the join with the results.
+  passes: {by: order_id, range: [0, 20], in: tally, expires: 5m}
+  veto: {by: order_id, states: [cast], in: tally, expires: 5m}
+  # The order's side of its joins with those two. Whichever side comes second publishes the decision.
   order: {by: order_id, states: [open], in: tally, expires: 5m}
   # The view from which the API answers.
   status: {by: order_id, states: [pending, decided], in: view}
@@ -40,7 +41,12 @@ nodes:
     engine: kafka_streams
     checkpoint: 1ms
     handlers:
-      orders: [{when: created, write: order, to: open}]
+      orders:
+        - when: created
+          do:
+            - {write: order, to: open}
+            - {read: passes, is: {0: [], 1: [], 2: []}, found: [{publish: orders, event: validated}]}
+            - {read: veto, found: [{publish: orders, event: failed}]}
       checks:
         - when: pass
           do:
@@ -48,6 +54,7 @@ nodes:
             - read: passes
               is: {0: [], 1: [], 2: []}
               found: [{read: order, found: [{publish: orders, event: validated}]}]
+        - {when: fail, write: veto, to: cast}
         - {when: fail, read: order, found: [{publish: orders, event: failed}]}
   view:
     engine: kafka_streams

@@ -9,7 +9,7 @@ public enum RandomClients {
     let isTopic = random.one(in: 2)
     var channel = ["kind: \(isTopic ? "topic" : "queue")", "lease: 5s", "dlq: true", "max_deliveries: 3"]
     var reader = ["batch: \(random.pick(["1", "3"]))"]
-    var worker = ["do: [\(effect("charge")), {call: depot}]"]
+    var worker = ["do: [\(effect("charge")), {call: depot}]"] + random.sometimes("fails: 30%")
     if isTopic {
       reader += random.sometimes("isolation: read_committed", "isolation: read_uncommitted")
     } else {

@@ -55,6 +55,7 @@ extension RandomJob {
       keys.append("write: row\(row)")
       if case .add(let amount) = change { keys.append("add: \(amount)") }
       if case .set(let value) = change { keys.append("to: \(name(of: value, in: row))") }
+      if step.isKeyed { keys.append("key: id") }
       if !allowed.isEmpty {
         keys += ["from: \(list(allowed.map { name(of: $0, in: row) }))", "else: \(list(otherwise.map(text)))"]
       }

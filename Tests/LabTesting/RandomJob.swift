@@ -38,6 +38,8 @@ public struct RandomJob: Sendable {
     public var id: Int
     public var event: Int?
     public var action: Action
+    /// True for a write that has the request as its `key`.
+    public var isKeyed = false
   }
 
   /// A record that each request publishes. Its position is its event.
@@ -78,6 +80,11 @@ public struct RandomJob: Sendable {
       actions.insert(action(depth: 2, isInTransaction: false), at: pick(Array(0...actions.count)))
     }
     for action in actions { steps.append(step(action, event: one(in: 3) ? pick(Array(publications.indices)) : nil)) }
+    if one(in: 4) {
+      var keyed = step(.write(row: 0, rows[0].isCounter ? .add(1) : .set(1), from: [], otherwise: []))
+      keyed.isKeyed = true
+      steps.insert(keyed, at: pick(Array(steps.indices)))
+    }
     settings = [
       "checkpoint: \(pick(["15ms", "500ms", "5s", "10s"]))", "concurrency: \(pick([1, 1, 2, 4]))",
       "instances: \(pick([1, 1, 1, 2]))",
@@ -114,7 +121,8 @@ public struct RandomJob: Sendable {
     guard one(in: 2) else { return .write(row: row, change, from: [], otherwise: []) }
     let allowed = [rows[row].initial, value(of: row)].withoutRepeats
     let otherwise = depth > 0 && one(in: 2) ? branch(depth: depth - 1, isInTransaction: isInTransaction) : []
-    return .write(row: row, one(in: 8) ? .keep : change, from: allowed, otherwise: otherwise)
+    let isHeartbeat = one(in: 8) && !allowed.contains(nil)
+    return .write(row: row, isHeartbeat ? .keep : change, from: allowed, otherwise: otherwise)
   }
 
   private mutating func branch(depth: Int, isInTransaction: Bool) -> [Step] {

@@ -20,18 +20,28 @@ struct JobHistory {
   private var records: [UInt64: ReferenceJob.Record] = [:]
   private var open: [OpenWork] = []
 
-  init(_ trace: RunTrace, of job: RandomJob) {
+  /// - Parameter doubled: which record of the job's first topic is stored twice, from 1.
+  init(_ trace: RunTrace, of job: RandomJob, doubled: Int? = nil) {
+    var appendsToFirstTopic = 0
     let graph = trace.design.graph
     let publications = graph.stepIDs.filter { graph[$0].verb.output != nil }
     for (position, entry) in trace.entries.enumerated() {
-      if case .crashed = entry { crash() }
+      if case .crashed = entry {
+        crashes += 1
+        restart()
+      }
       guard case .observed(.work(let event), _, let time) = entry else { continue }
       switch event {
       case .effect(let effect):
         guard let message = effect.record, let number = publications.firstIndex(of: effect.step) else { break }
         let record = ReferenceJob.Record(request: effect.unit.root, event: number)
         records[message] = record
-        events.append(.appended(record, milliseconds: Int(time.microseconds / 1_000)))
+        let append = ReferenceJob.Event.appended(record, milliseconds: Int(time.microseconds / 1_000))
+        events.append(append)
+        guard job.publications[number].topic == job.publications[0].topic else { break }
+        appendsToFirstTopic += 1
+        if appendsToFirstTopic == doubled { events.append(append) }
+      case .rewound: restart()
       case .row(let access): read(access, of: job, in: graph)
       case .checkpointStored: events.append(.checkpoint)
       default: readProgress(event, isCutOff: trace.crashPoints.contains(position), in: graph)
@@ -85,10 +95,9 @@ struct JobHistory {
 
   private func slot(of unit: WorkUnit) -> Int? { open.firstIndex { $0.record == records[unit.trigger] } }
 
-  private mutating func crash() {
-    events += open.map { .interrupted($0.record, operations: $0.operations.count) } + [.crash]
+  private mutating func restart() {
+    events += open.map { .interrupted($0.record, operations: $0.operations.count) } + [.restart]
     open = []
     memory = [:]
-    crashes += 1
   }
 }

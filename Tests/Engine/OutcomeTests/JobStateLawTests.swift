@@ -45,6 +45,7 @@ import Testing
       var mistaken = job
       mistake.apply(to: &mistaken)
       return try mistaken.text != job.text && firstDifference(of: job, from: mistaken, seed: seed) != nil
+        && firstDifference(of: job, from: job, seed: seed) == nil
     }
     #expect(isCaught)
   }
@@ -112,12 +113,13 @@ import Testing
     of job: RandomJob, from reference: RandomJob, seed: UInt64, visit: (JobHistory) -> Void = { _ in }
   ) throws -> String? {
     let sweep = try CrashSweep(job.text, crashing: "job", seed: seed)
-    var common = seed.isMultiple(of: 2) ? ["{duplicate: \(job.topics[0]), nth: \(job.requests)}"] : []
+    let doubled = seed.isMultiple(of: 2) ? job.requests : nil
+    var common = doubled.map { ["{duplicate: \(job.topics[0]), nth: \($0)}"] } ?? []
     if seed.isMultiple(of: 3) { common.append("{crash: job, after: work, nth: 2, restart: 5s}") }
     let crashes = sweep.crashes(in: try sweep.run(common), restarts: Self.restarts)
     for faults in [common] + crashes.map({ common + [$0] }) {
       let run = try sweep.run(faults)
-      let history = JobHistory(run.trace, of: job)
+      let history = JobHistory(run.trace, of: job, doubled: doubled)
       visit(history)
       let lines = history.differences(from: reference)
       if !lines.isEmpty { return ([sweep.reproduction(of: run)] + lines).joined(separator: "\n") }

@@ -20,7 +20,8 @@ struct ReferenceJob {
     /// A crash ends the work after this many reads, writes and commits.
     case interrupted(Record, operations: Int)
     case checkpoint
-    case crash
+    /// After a crash, or a lease that has expired.
+    case restart
   }
 
   struct RowKey: Hashable {
@@ -32,6 +33,7 @@ struct ReferenceJob {
   private struct Entry {
     var record: Record
     var milliseconds: Int
+    var isCopy: Bool
   }
 
   private struct Store {
@@ -40,6 +42,8 @@ struct ReferenceJob {
     var lastWriteTimes: [RowKey: Int] = [:]
     /// The ids of the steps that a repeat of the record skips.
     var completed: [Record: Set<Int>] = [:]
+    /// The requests for which the write with a `key` is done.
+    var keys: Set<UInt64> = []
     /// What the reads and guards of an idempotent job saw, by step. A repeat takes the same branches.
     var seen: [Record: [Int: Value]] = [:]
   }
@@ -78,12 +82,13 @@ struct ReferenceJob {
 
   private mutating func follow(_ event: Event) {
     switch event {
-    case .appended(let record, let milliseconds): log.append(Entry(record: record, milliseconds: milliseconds))
+    case .appended(let record, let milliseconds):
+      log.append(Entry(record: record, milliseconds: milliseconds, isCopy: log.contains { $0.record == record }))
     case .started(let record): start(record)
     case .finished(let record): process(record, operations: nil)
     case .interrupted(let record, let operations): process(record, operations: operations)
     case .checkpoint: checkpoint = (store, finished)
-    case .crash:
+    case .restart:
       if !job.keepsState { store = checkpoint.store }
       finished = checkpoint.finished
       running = []
@@ -105,7 +110,9 @@ struct ReferenceJob {
   private func mustPrecede(_ earlier: Entry, _ later: Entry) -> Bool {
     let isSameTopic = job.publications[earlier.record.event].topic == job.publications[later.record.event].topic
     let isSamePartition = isSameTopic && earlier.record.request == later.record.request
-    return isSamePartition || job.hasWindows && earlier.milliseconds < later.milliseconds
+    // A copy is appended a moment after its original, which no event tells.
+    let isOlder = earlier.milliseconds < later.milliseconds && !earlier.isCopy
+    return isSamePartition || job.hasWindows && isOlder
   }
 
   /// Records with a common row never run at once, so each can be processed whole at its end.
@@ -144,6 +151,7 @@ struct ReferenceJob {
       guard survivesOperation(&attempt) else { return .crashed }
       let isRepeat = attempt.isRepeatedTransaction && !job.rows[row].isInMemory
       if isRepeat || hasCompleted(step.id, entry.record) { return .next }
+      if step.isKeyed, !store.keys.insert(entry.record.request).inserted { return .next }
       guard allowed.isEmpty || allowed.contains(read(row, at: step, &attempt)) else { return run(otherwise, &attempt) }
       write(change, to: row, for: entry)
       store.seen[entry.record] = attempt.seen

@@ -33,10 +33,10 @@ import Tracing
       }
       #expect(run.repeatedByFallback.isSuperset(of: run.duplicates), note)
       for name in run.repeatedByFallback {
-        withKnownIssue("an effect in on_error is paired with only one step of its name", isIntermittent: true) {
+        withKnownIssue("in an each, steps of one name are paired only by their order", isIntermittent: true) {
           #expect(run.duplicates.contains(name), note)
         } when: {
-          index.graph.steps.compactMap(\.verb.ownEffect).count { index.graph[$0] == name } > 2
+          run.hasNamesakesInEach(name)
         }
       }
       return .checked
@@ -169,6 +169,14 @@ private struct Run {
       }
     }
     return Set(repeats.map { graph[$0.name] })
+  }
+
+  /// True if over two steps have this effect, and one of them is in an `each`.
+  func hasNamesakesInEach(_ name: String) -> Bool {
+    let graph = index.graph
+    let steps = graph.stepIDs.filter { graph[$0].verb.ownEffect.map { graph[$0] } == name }
+    let owners = steps.flatMap(graph.blocks(around:)).map { graph[$0.owner].verb }
+    return steps.count > 2 && owners.contains { if case .each = $0 { true } else { false } }
   }
 
   static func graph(_ text: String) throws -> Graph {

@@ -25,7 +25,7 @@ struct JobHistory {
     var appendsToFirstTopic = 0
     let graph = trace.design.graph
     let publications = graph.stepIDs.filter { graph[$0].verb.output != nil }
-    for (position, entry) in trace.entries.enumerated() {
+    for entry in trace.entries {
       if case .crashed = entry {
         crashes += 1
         restart()
@@ -44,14 +44,27 @@ struct JobHistory {
       case .rewound: restart()
       case .row(let access): read(access, of: job, in: graph)
       case .checkpointStored: events.append(.checkpoint)
-      default: readProgress(event, isCutOff: trace.crashPoints.contains(position), in: graph)
+      default: readProgress(event, in: graph)
       }
     }
   }
 
   /// Empty if the reference, given this job and the same timing, comes to the same rows.
   func differences(from job: RandomJob) -> [String] {
-    let reference = ReferenceJob(job, following: events)
+    let all = timings(of: job).map { differences(from: ReferenceJob(job, following: $0)) }
+    return all.contains([]) ? [] : all[0]
+  }
+
+  /// The commit of a transactional handler has no event, so a crash after its last step can be on either side of it.
+  private func timings(of job: RandomJob) -> [[ReferenceJob.Event]] {
+    guard job.work == .transactional, job.keepsState else { return [events] }
+    return events.reduce([[]]) { timings, event in
+      guard case .interrupted(let record, let operations) = event else { return timings.map { $0 + [event] } }
+      return timings.flatMap { [$0 + [event], $0 + [.interrupted(record, operations: operations + 1)]] }
+    }
+  }
+
+  private func differences(from reference: ReferenceJob) -> [String] {
     var lines = reference.problems
     for key in Set(lastingWrites.keys).union(reference.lastingWrites.keys) {
       let (found, expected) = (lastingWrites[key] ?? [], reference.lastingWrites[key] ?? [])
@@ -77,8 +90,7 @@ struct JobHistory {
     }
   }
 
-  /// - Parameter isCutOff: true if the job crashed at this very point.
-  private mutating func readProgress(_ event: WorkObservation, isCutOff: Bool, in graph: Graph) {
+  private mutating func readProgress(_ event: WorkObservation, in graph: Graph) {
     switch event {
     case .arrived(let unit, _):
       guard let record = records[unit.trigger] else { break }
@@ -86,8 +98,7 @@ struct JobHistory {
       events.append(.started(record))
     case .performed(let unit, let step) where graph[step].row != nil || graph[step].verb.isGroup:
       if let slot = slot(of: unit) { open[slot].operations.insert(step) }
-    // The point `after: work` comes before the commit of a transactional handler.
-    case .finished(let unit) where !isCutOff:
+    case .finished(let unit):
       if let slot = slot(of: unit) { events.append(.finished(open.remove(at: slot).record)) }
     default: break
     }

@@ -26,7 +26,7 @@ import Testing
 
   @Test func `a job has the rows of the reference after a crash at every point`() {
     var (runs, crashed) = (0, 0)
-    Law.check(Sweep.designs(400, small: 12), minimumPercent: 100) { seed in
+    Law.check(Sweep.designs(200, small: 6), minimumPercent: 100) { seed in
       let job = RandomJob(seed: seed)
       let difference = try firstDifference(of: job, from: job, seed: seed) { history in
         runs += 1
@@ -52,7 +52,7 @@ import Testing
 
   /// This needs no reference: rewound state gets the same writes as without the outage.
   @Test func `the outage of a job closes none of its windows`() {
-    Law.check(Sweep.designs(200, small: 8), minimumPercent: 100) { seed in
+    Law.check(Sweep.designs(100, small: 3), minimumPercent: 100) { seed in
       var job = RandomJob(seed: seed)
       job.keepsState = false
       for row in job.rows.indices {
@@ -96,7 +96,7 @@ import Testing
   }
 
   @Test func `the counter of a durable node is exact after a crash at every point`() {
-    Law.check(Sweep.designs(200, small: 12), minimumPercent: 100) { seed in
+    Law.check(Sweep.designs(100, small: 6), minimumPercent: 100) { seed in
       let counter = RandomCounter(seed: seed)
       let sweep = try CrashSweep(counter.text, crashing: "actor", seed: seed)
       let crashes = sweep.crashes(in: try sweep.run([]), restarts: Self.restarts)

@@ -53,7 +53,6 @@ struct ReferenceJob {
     var operationsLeft: Int
     /// It is stored with the next write, or at the end.
     var seen: [Int: Value]
-    var isRepeatedTransaction = false
   }
 
   private enum Exit { case next, stopped, crashed }
@@ -149,8 +148,7 @@ struct ReferenceJob {
       return read(row, at: step, &attempt) == expected ? run(steps, &attempt) : .next
     case .write(let row, let change, let allowed, let otherwise):
       guard survivesOperation(&attempt) else { return .crashed }
-      let isRepeat = attempt.isRepeatedTransaction && !job.rows[row].isInMemory
-      if isRepeat || hasCompleted(step.id, entry.record) { return .next }
+      if hasCompleted(step.id, entry.record) { return .next }
       if step.isKeyed, !store.keys.insert(entry.record.request).inserted { return .next }
       guard allowed.isEmpty || allowed.contains(read(row, at: step, &attempt)) else { return run(otherwise, &attempt) }
       write(change, to: row, for: entry)
@@ -161,10 +159,9 @@ struct ReferenceJob {
   }
 
   private mutating func transact(_ steps: [RandomJob.Step], id: Int, _ attempt: inout Attempt) -> Exit {
+    if hasCompleted(id, attempt.entry.record) { return survivesOperation(&attempt) ? .next : .crashed }
     let before = store
-    attempt.isRepeatedTransaction = hasCompleted(id, attempt.entry.record)
     let exit = run(steps, &attempt)
-    attempt.isRepeatedTransaction = false
     guard exit != .crashed, survivesOperation(&attempt) else {
       store = before
       return .crashed

@@ -17,8 +17,6 @@ struct RunTrace {
 
   let design: GraphIndex
   var entries: [Entry] = []
-  /// The positions in `entries` of the observations that a crash followed at the same instant.
-  private(set) var crashPoints: Set<Int> = []
   /// The ids of the records and durable runs that a log has lost.
   var lostByLogs: Set<UInt64> = []
 
@@ -85,10 +83,7 @@ extension RunTrace {
   mutating func advance(_ execution: inout Execution) -> Bool {
     guard execution.advance(pace: { .goOn }) != nil else { return false }
     for event in execution.simulator.events {
-      if case .crashed(let machine, _, _) = event {
-        if case .observed(_, _, execution.simulator.now) = entries.last { crashPoints.insert(entries.count - 1) }
-        entries.append(.crashed(machine))
-      }
+      if case .crashed(let machine, _, _) = event { entries.append(.crashed(machine)) }
       guard case .observed(let machine, let observation) = event else { continue }
       entries.append(.observed(observation, machine, execution.simulator.now))
     }

@@ -27,6 +27,8 @@ public enum ReleaseRules: Comparable, Sendable {
   /// - A deploy kills a Sidekiq job that outlasts its `grace`, and does not requeue it.
   /// - A Sidekiq worker that restarts does not fetch the waiting jobs at once.
   /// - If `max_hold` equals the lease, a finished record of a partition can time out before its `commit`.
+  /// - A stream job takes a second delivery of a waiting record for new work. After a restart, it gets the records that
+  ///   it has missed only when their leases end.
   case release5
   case current
 }

@@ -37,6 +37,18 @@ import Tracing
     #expect(try hits(design, faults: fault) == twice)
   }
 
+  @Test(arguments: ["{pause: job, at: 5ms, for: 15m}", "{crash: job, at: 5ms, restart: 3s}"])
+  func `a record that is delivered again while it waits counts once`(_ fault: String) throws {
+    let design = """
+      rows: {n: {by: id, range: [0, 3], in: job}}
+      channels: {votes: {kind: topic, lease: 10m}}
+      nodes:
+        web: {kind: client, do: [{publish: votes, event: a, key: id}, {publish: votes, event: b, key: id}]}
+        job: {kind: stream, trigger: votes, do: [{write: n, add: 1}, {read: n, is: {3: [{effect: hit}]}}]}
+      """
+    #expect(try hits(design, load: "{count: 2, every: 170ms}", faults: fault) == 0)
+  }
+
   @Test(arguments: [("in: actor", 0), ("initial: 0", 1)])
   func `a replay repeats a write to the database, and none to the journal`(_ place: String, _ twice: Int) throws {
     let design = """

@@ -50,8 +50,8 @@ extension BrokerMachine {
         takeBack(lane, entry, from: consumer, into: &out)
       }
     }
-    // All topics must deliver at once, or the job could not catch up in the order of the appends.
-    if deployment[consumer].hasWindows { revokeUntaken(of: consumer, into: &out) }
+    // What it has refused while it was down comes at once, so that it catches up on all topics together.
+    if deployment.rules > .release5 { revokeUntaken(of: consumer, into: &out) }
     serve(into: &out)
   }
 

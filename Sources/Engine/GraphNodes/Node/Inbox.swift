@@ -37,6 +37,13 @@ struct Inbox: Equatable, Sendable {
     return arrival
   }
 
+  /// A waiting record was delivered again.
+  mutating func renewLease(at position: Int, as number: UInt64) {
+    let former = arrivals[position].key(.lease)
+    arrivals[position].lease?.number = number
+    arrivals.reindex(position, in: .lease, formerKey: former)
+  }
+
   @inline(__always)
   private func reportRecords(of arrival: Arrival, sign: Int, into out: inout LabOutbox) {
     guard let measuredNode, let channel = arrival.lease?.channel else { return }

@@ -45,6 +45,8 @@ extension NodeMachine {
     } else if let unit = units.first(where: { $0.trigger.origin == position }) {
       // A broker that came up again has forgotten that it is here.
       if units[unit].trigger.lease != nil { units[unit].trigger.lease?.number = delivery.lease }
+    } else if deployment.rules > .release5, let waiting = inbox.arrivals.firstIndex(where: { $0.origin == position }) {
+      inbox.renewLease(at: waiting, as: delivery.lease)
     } else {
       return false
     }

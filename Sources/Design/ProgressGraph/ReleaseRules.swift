@@ -29,6 +29,7 @@ public enum ReleaseRules: Comparable, Sendable {
   /// - If `max_hold` equals the lease, a finished record of a partition can time out before its `commit`.
   /// - A stream job takes a second delivery of a waiting record for new work. After a restart, it gets the records that
   ///   it has missed only when their leases end.
+  /// - A stream job ignores `recorded` on a `choose`.
   case release5
   case current
 }

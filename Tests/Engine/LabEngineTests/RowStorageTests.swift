@@ -10,11 +10,15 @@ import Tracing
 /// Method: each design performs the effect `hit` when its row has a certain state, and a test counts those in one run.
 @Suite struct RowStorageTests {
   private func hits(_ design: String, load: String = "1", faults: String = "") throws -> Int {
+    try trace(design, load: load, faults: faults).count { $0.verb == .did && $0.subject == .name("hit") }
+  }
+
+  private func trace(_ design: String, load: String = "1", faults: String) throws -> [TraceEvent] {
     let text = design + "\nscenarios: {it: {load: \(load), faults: [\(faults)]}}"
     let loaded = Lab.load(Array(text.utf8), file: "design.yaml")
     let plan = try #require(loaded.graph.flatMap { Lab.plan($0, scenario: "it", faults: []) }, "\(loaded.diagnostics)")
     let run = try #require(Lab.run(loaded, plan, RunOptions(logs: .ideal)).scenarios.first)
-    return run.trace.count { $0.verb == .did && $0.subject == .name("hit") }
+    return run.trace
   }
 
   private static let count = "{write: n, add: 1}, {read: n, is: {2: [{effect: hit}]}}"
@@ -47,6 +51,16 @@ import Tracing
         job: {kind: stream, trigger: votes, do: [{write: n, add: 1}, {read: n, is: {3: [{effect: hit}]}}]}
       """
     #expect(try hits(design, load: "{count: 2, every: 170ms}", faults: fault) == 0)
+  }
+
+  @Test(arguments: [("{duplicate: votes}", 1), ("{crash: job, after: work}", 2)])
+  func `a recorded decision is part of a job's state`(_ fault: String, _ decisions: Int) throws {
+    let design = """
+      nodes:
+        web: {kind: client, do: [{publish: votes}]}
+        job: {kind: stream, trigger: votes, do: [{recorded: true, choose: {a: [{write: x}], b: [{write: y}]}}]}
+      """
+    #expect(try trace(design, faults: fault).count { $0.verb == .chose } == decisions)
   }
 
   @Test(arguments: [("in: actor", 0), ("initial: 0", 1)])

@@ -42,7 +42,8 @@ extension NodeMachine {
   // MARK: Decisions
 
   func keepsDecision(of step: StepID, _ unit: UnitHandle) -> Bool {
-    guard node.work != .durable || deployment[step].isInActivity, transaction(of: unit) == nil,
+    let hasStore = isStream ? deployment.rules > .release5 : transaction(of: unit) == nil
+    guard node.work != .durable || deployment[step].isInActivity, hasStore,
       case .choose(let choose) = graph[step].verb
     else {
       return false
@@ -52,12 +53,25 @@ extension NodeMachine {
 
   func keptDecision(of step: StepID, _ unit: UnitHandle) -> Int? {
     guard keepsDecision(of: step, unit) else { return nil }
+    if isStream { return latestVersion(of: stateKey(ofDecision: step, unit)).map(Int.init) }
     return database.progress.decision(of: decisionsKey(of: unit), decisionKey(of: step, unit))
   }
 
   func keep(_ option: Int, of step: StepID, _ unit: UnitHandle, into out: inout LabOutbox) {
+    guard !isStream else { return keepInState(option, of: step, unit) }
     let decision = Decision(occurrence: decisionKey(of: step, unit), option: option)
     commit(.decided(work: decisionsKey(of: unit), decision), into: &out)
+  }
+
+  /// A stream job has no store but its state, so a decision goes back to the checkpoint with that.
+  private func keepInState(_ option: Int, of step: StepID, _ unit: UnitHandle) {
+    let row = RowVersion(row: stateKey(ofDecision: step, unit), version: UInt64(option))
+    guard let transaction = transaction(of: unit) else { return job.epoch.rows.append(row) }
+    units[transaction].buffer?.rows.append(row)
+  }
+
+  private func stateKey(ofDecision step: StepID, _ unit: UnitHandle) -> UInt64 {
+    decisionsKey(of: unit) ^ decisionKey(of: step, unit)
   }
 
   /// The key of the request, if it has one. Otherwise it names the work whatever the id of its trigger, since a message

@@ -75,5 +75,8 @@ expect:
   once: [spent]
   at_most_once: [validated, failed]
   exclusive: [[validated, failed]]
-  implies: [{if: failed, then: {stock: released}}, {if: validated, then: {stock: reserved}}]
+  implies:
+    - {if: failed, then: {stock: released}}
+    - {if: validated, then: {stock: reserved}}
+    - {if: {veto: cast}, then: failed}
   ends: {status: [decided]}

@@ -67,5 +67,5 @@ nodes:
 expect:
   once: [reserved, spent]
   exclusive: [[validated, failed]]
-  implies: [{if: failed, not: reserved}]
+  implies: [{if: failed, not: reserved}, {if: {veto: cast}, then: failed}]
   ends: {status: [decided]}

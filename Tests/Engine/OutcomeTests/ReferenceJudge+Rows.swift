@@ -83,6 +83,9 @@ extension ReferenceJudge {
         Violation(reason: "\($1) times", excuse: $1 == 0 ? .notOnPath : nil)
       }
     }
+    if !graph.expectations.impliesEventually {
+      for name in graph.expectations.eventually { all["eventually \(graph[name])"] = missing(name, isOnce: false) }
+    }
     return all
   }
 

@@ -73,7 +73,7 @@ struct ReferenceJudge {
       .map { Violation(reason: "overwritten", excuse: tolerance([.stale], name, $0.unit.handler)) }
   }
 
-  private func missing(_ name: NameID, isOnce: Bool) -> [Violation] {
+  func missing(_ name: NameID, isOnce: Bool) -> [Violation] {
     guard let step = step(of: name) else { return [] }
     return roots.flatMap { root -> [Violation] in
       if happened(name, root) { return remains(name, root) ? [] : [Violation(reason: "undone", excuse: .compensated)] }

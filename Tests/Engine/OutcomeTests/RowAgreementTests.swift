@@ -1,3 +1,4 @@
+import EngineTesting
 import LabTesting
 import ProgressGraph
 import Properties
@@ -48,6 +49,25 @@ import Testing
       return .checked
     }
     #expect(broken.isSuperset(of: ["ends", "implies", "range"]))
+  }
+
+  @Test(arguments: [("short-window", true), ("long-window", true), ("late-lookup", false)])
+  func `both judges agree on the parcels of the library's join`(name: String, losesParcel: Bool) throws {
+    let design = try Files.text("payment-join/\(name).yaml").replacing(
+      "scenarios:", with: "scenarios:\n  random: {load: 1}")
+    let outages = ["billing", "matcher", "shipping"].flatMap { node in
+      ["4m", "6m", "25h"].map { "{crash: \(node), before: work, restart: \($0)}" }
+    }
+    var isLost = false
+    Law.check(Sweep.designs(300, small: 20), minimumPercent: 80, label: name) { seed in
+      let isOutage = seed < outages.count
+      let run = try RandomRun(seed: seed, design: design, faults: isOutage ? [outages[Int(seed)]] : nil)
+      guard let verdicts = Verdicts(run) else { return .skipped("the run is too long") }
+      run.record(verdicts.disagreements.filter { $0.hasPrefix("eventually") })
+      if isOutage, verdicts.violations["eventually parcel"]?.isEmpty == false { isLost = true }
+      return .checked
+    }
+    #expect(isLost == losesParcel)
   }
 
   private func compare(_ verdicts: Verdicts, of run: RandomRun) throws {

@@ -118,6 +118,7 @@ public enum ReportJSON {
       writer.field("cause", problem.cause?.rawValue)
       writer.field("shownBy", problem.witness?.index)
       writer.field("suppressed", !problem.isOpen)
+      if problem.harmfulDefault != nil { writer.field("help", problem.help) }
       if let command = problem.trialCommand { writer.field("command", command) }
     }
     writer.list("excused", graph.excused) { writer, excused in

@@ -20,7 +20,7 @@ import Testing
         "unit", "arrivedAt", "acceptedAt", "finishedAt", "abortedAt", "suspendedAt", "failedAt", "hasAnswered", "begun",
         "effects",
         "recognised", "outdated", "stale", "calls", "undone", "parentCall",
-        "decisions", "branchEffects", "waits", "wasRefused", "hasTimedOut", "furtherFinishes", "control",
+        "decisions", "branchEffects", "waits", "wasRefused", "hasTimedOut", "furtherFinishes", "control", "isAbandoned",
         "lastSeenAt", "reads", "arrivals", "ended", "current", "retries", "depth", "interruptedAt", "rare",
       ])
     #expect(
@@ -39,11 +39,11 @@ import Testing
       ])
     #expect(
       Self.fields(of: StoredRecord.Consumer(node: NodeID(1))) == [
-        "node", "acknowledgedAt", "parkedAt", "droppedAt", "isPassedOver", "hasLapsed",
+        "node", "acknowledgedAt", "parkedAt", "droppedAt", "isPassedOver", "hasLapsed", "isSkipped",
       ])
     #expect(
       Self.fields(of: StoredRecord(channel: ChannelID(1), message: 1, root: 1, path: 1, seenAt: 1)) == [
-        "channel", "message", "root", "path", "consumers", "expiredAt",
+        "channel", "message", "root", "path", "consumers", "expiredAt", "isUncommitted",
         "seenAt", "origin",
       ])
     #expect(
@@ -51,7 +51,7 @@ import Testing
     #expect(
       Self.fields(of: WorkLedger(catalogue: EffectCatalogue(graph: CallDesign().builder.graph, same: []))) == [
         "works", "effects", "applications", "calls", "stored", "roots", "signals", "requests", "lookUps",
-        "rows", "values", "terms",
+        "rows", "values", "terms", "shadows", "uncommitted",
         // Found again from the records, or in the sum.
         "applied", "deepest", "workIndex", "effectIndex", "storedIndex", "messageIndex", "rootIndex", "signalIndex",
         "triggered", "latest",

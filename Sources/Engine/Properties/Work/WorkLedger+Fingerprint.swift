@@ -95,6 +95,7 @@ extension WorkRecord {
     if wasRefused { fingerprinter.feed(2 as UInt64) }
     if hasTimedOut { fingerprinter.feed(3 as UInt64) }
     if rare.furtherFinishes > 0 { fingerprinter.feed(3 + rare.furtherFinishes) }
+    if rare.isAbandoned { fingerprinter.feed(UInt64.max) }
     begun.feed(into: &fingerprinter)
     rare.waits.feed(into: &fingerprinter)
     rare.control.feed(into: &fingerprinter)
@@ -179,6 +180,7 @@ extension StoredRecord {
       let lapseCounts = consumer.hasLapsed && (!consumer.isDone || consumer.parkedAt >= 0)
       fingerprinter.feed((consumer.droppedAt >= 0 ? 1 : 0) | (lapseCounts ? 2 : 0))
       if consumer.isPassedOver { fingerprinter.feed(true) }
+      if consumer.isSkipped { fingerprinter.feed(2 as UInt64) }
       fingerprinter.feed(ranks[consumer.parkedAt])
     }
   }

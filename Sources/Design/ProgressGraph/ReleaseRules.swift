@@ -27,9 +27,10 @@ public enum ReleaseRules: Comparable, Sendable {
   /// - A deploy kills a Sidekiq job that outlasts its `grace`, and does not requeue it.
   /// - A Sidekiq worker that restarts does not fetch the waiting jobs at once.
   /// - If `max_hold` equals the lease, a finished record of a partition can time out before its `commit`.
-  /// - A stream job takes a second delivery of a waiting record for new work. After a restart, it gets the records that
+  /// - A stream job takes a second delivery of a waiting record for new work. After an outage, it gets the records that
   ///   it has missed only when their leases end.
   /// - A stream job ignores `recorded` on a `choose`.
+  /// - A stream job takes deliveries to its earlier sessions, and a failure uses up a delivery of each waiting record.
   case release5
   case current
 }

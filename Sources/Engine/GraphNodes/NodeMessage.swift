@@ -166,6 +166,8 @@ public struct Delivery: Equatable, Sendable {
   public var position: RecordPosition
   /// To a stream job: its session is over, and whatever it did since its last checkpoint counts no more.
   public var endsSession: Bool
+  /// To a stream job: the latest of its sessions that the broker knows.
+  var session: UInt64 = 0
   /// The further records of its batch.
   public var others: [Delivery] = []
   /// The lease of an uncommitted record before it: whoever has that one owns the partition.
@@ -260,6 +262,7 @@ extension Delivery: Fingerprintable {
     fingerprinter.feed(attempt)
     fingerprinter.feed(position)
     fingerprinter.feed(endsSession)
+    if session != 0 { fingerprinter.feed(session) }
     if !others.isEmpty { fingerprinter.feed(others) }
   }
 }

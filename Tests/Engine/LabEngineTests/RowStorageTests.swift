@@ -85,6 +85,16 @@ import Tracing
     #expect(try hits(design, load: "{count: 2, every: 1m, same: [id]}", faults: fault) == misses)
   }
 
+  @Test func `a record that only waits beside a poisoned one is not parked`() throws {
+    let design = """
+      channels: {left: {kind: topic, dlq: true}, right: {kind: topic, dlq: true}}
+      nodes:
+        web: {kind: client, do: [{publish: left}, {publish: right}]}
+        job: {kind: stream, handlers: {left: [{write: x}], right: [{write: y}]}}
+      """
+    #expect(try trace(design, faults: "{poison: job/left/x}").count { $0.verb == .parked } == 1)
+  }
+
   private static let join = """
     rows: {n: {by: id, range: [0, 2], in: job, expires: 5m}}
     nodes:

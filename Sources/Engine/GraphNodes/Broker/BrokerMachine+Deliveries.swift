@@ -136,6 +136,7 @@ extension BrokerMachine {
       position: RecordPosition(channel: channel, partition: lanes[lane].partition, offset: record.offset),
       endsSession: consumerStates[consumer].hasLapsed)
     delivery.follows = following
+    delivery.session = consumerStates[consumer].session
     if lanes[lane].filling == nil {
       consumerStates[consumer].busy += 1
       takeToken(for: consumer, into: &out)

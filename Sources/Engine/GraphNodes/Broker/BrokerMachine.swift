@@ -205,6 +205,10 @@ extension BrokerMachine: Fingerprintable {
     let broker = BrokerMachine(previous.channel, in: previous.deployment)
     // That is a fact about the subscribers.
     broker.absent = previous.absent
+    // A coordinator stores the generation of each group.
+    for consumer in broker.consumers.indices where previous.deployment.rules > .release5 {
+      broker.consumerStates[consumer].session = previous.consumerStates[consumer].session
+    }
     return broker
   }
 

@@ -84,7 +84,7 @@ extension NodeMachine {
   public func learn(_ write: NodeWrite) { database.absorb(write) }
 
   public func catchUp(afterCrash: Bool) -> NodeTimer? {
-    !database.dueTicks.isEmpty || (afterCrash ? !database.outbox.isEmpty : !connectedChannels.isEmpty)
+    !database.dueTicks.isEmpty || (afterCrash ? !database.outbox.isEmpty : !channelsToCatchUpOn.isEmpty)
       ? .catchUp(afterCrash: afterCrash) : nil
   }
 

@@ -220,8 +220,13 @@ extension NodeMachine {
     }
   }
 
+  /// Those from which the node fetches as soon as an outage is over.
+  var channelsToCatchUpOn: [ChannelID] {
+    isStream && deployment.rules > .release5 ? node.handlers.flatMap { graph[$0].channels } : connectedChannels
+  }
+
   func announceAvailability(into out: inout LabOutbox) {
-    for channel in connectedChannels { out.send(.instant(.available), to: deployment.broker(of: channel)) }
+    for channel in channelsToCatchUpOn { out.send(.instant(.available), to: deployment.broker(of: channel)) }
   }
 
   /// Pulls again, if the work that has just ended leaves the only free slot.

@@ -27,7 +27,10 @@ extension NodeMachine {
     _ position: RecordPosition, _ delivery: Delivery, into out: inout LabOutbox
   ) -> Bool {
     // Without a session nothing is taken in; the subscription to come brings it again.
+    if phase == .restarting { giveBack(Unit.Lease(channel: position.channel, number: delivery.lease), into: &out) }
     if phase != .serving { return true }
+    // A delivery to an earlier session would overtake the records that are to be replayed.
+    if deployment.rules > .release5, delivery.session < job.session.number { return true }
     if delivery.endsSession {
       rewind(into: &out)
       subscribe(into: &out)
@@ -188,10 +191,18 @@ extension NodeMachine {
 
   /// A record failed: the job goes down as a whole and comes up again, later each time until a checkpoint succeeds.
   func restartJob(into out: inout LabOutbox) {
+    for lease in inbox.arrivals.compactMap(\.lease) { giveBack(lease, into: &out) }
     rewind(into: &out)
     phase = .restarting
     out.arm(.restartJob, after: .exactly(.seconds(1 << Int64(min(job.restarts, 5)))))
     job.restarts += 1
+  }
+
+  /// Returns a record that the job has not begun, so that the failure of another uses up none of its deliveries.
+  private func giveBack(_ lease: Unit.Lease, into out: inout LabOutbox) {
+    guard deployment.rules > .release5 else { return }
+    out.send(
+      .gaveUp(channel: lease.channel, lease: lease.number, wasRefused: true), to: deployment.broker(of: lease.channel))
   }
 
   func jobRestarted(into out: inout LabOutbox) {

@@ -95,6 +95,16 @@ import Tracing
     #expect(try trace(design, faults: "{poison: job/left/x}").count { $0.verb == .parked } == 1)
   }
 
+  @Test func `an idempotent node writes its memory again after a crash`() throws {
+    let design = """
+      rows: {cart: {by: id, in: api, memory: true}}
+      nodes:
+        web: {kind: client, do: [{send: jobs}]}
+        api: {work: idempotent, trigger: jobs, do: [{write: cart}, {read: cart, found: [{effect: hit}]}]}
+      """
+    #expect(try hits(design, faults: "{crash: api, after: cart}") == 1)
+  }
+
   private static let join = """
     rows: {n: {by: id, range: [0, 2], in: job, expires: 5m}}
     nodes:

@@ -25,10 +25,11 @@ extension NodeMachine {
   /// - Parameter key: what an idempotent node recognises a repeat by.
   func writeMemoryRow(_ write: AppliedEffect, key: DedupKey?, _ unit: UnitHandle, into out: inout LabOutbox) {
     if isSkipped(write.step, unit) { return out.observe(.deduplicated(write.unit, write.step)) }
-    if let key, let transaction = transaction(of: unit) {
+    if let key, isStream, let transaction = transaction(of: unit) {
       units[transaction].buffer?.keys.append(key.value)
     } else if let key {
-      commit(.applied(key), into: &out)
+      // The key is lost with the write, or a retry after a crash would skip it and then miss the row.
+      memory.absorb(.key(key.value))
     }
     announce(write, unit, into: &out)
   }

@@ -170,7 +170,7 @@ extension NodeMachine {
     if let version = row(of: step, for: units[unit].work.lineage) { return precedence(of: version) != .newer }
     guard let name = graph[step].rowName, graph[step].verb.key.map(isFresh) != true else { return false }
     guard let key = dedupKey(of: name, key: graph[step].verb.key, step, unit) else { return false }
-    guard isStream else { return database.remembers(DedupKey(key)) }
+    guard isStream else { return database.remembers(DedupKey(key)) || memory.keys.contains(key) }
     return remembers(key) || transaction(of: unit).flatMap { units[$0].buffer?.keys.contains(key) } == true
   }
 

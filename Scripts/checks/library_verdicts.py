@@ -15,7 +15,7 @@ def main() -> None:
     failed = [graph for graph in graphs if graph["verdict"] != "pass"]
     for graph in failed:
         print(f"FAIL    headway check {graph['file']}: {graph['verdict']}")
-    unsettled = [graph for graph in graphs if any(finding["code"] == "HW115" for finding in graph["findings"])]
+    unsettled = [graph for graph in graphs if any(finding["rule"] == "HW115" for finding in graph["findings"])]
     for graph in unsettled:
         print(f"FAIL    headway check {graph['file']}: HW115; state the setting of its client")
     print(f"{len(graphs) - len(failed)} of {len(graphs)} designs pass")

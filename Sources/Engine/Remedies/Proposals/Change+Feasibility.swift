@@ -18,7 +18,7 @@ extension Change {
       guard !graph.isOnPlatform || node?.kind != .client else { return false }
       guard case .set(let part, let key, let value) = operation else { return true }
       // A stream job drops repeats in its own code, on any engine.
-      if kind == .idempotent, node?.kind == .stream { return true }
+      if key == "work", node?.kind == .stream { return true }
       let product = channel.flatMap { $0.product ?? $0.parksFor.flatMap { graph[$0].product } }
       let engine = if case .node = part { node?.engine } else { String?.none }
       return ProductFacts.allows(key, value.text(isJSON: false), product: product, engine: engine)

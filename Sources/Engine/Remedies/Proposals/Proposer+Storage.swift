@@ -45,7 +45,8 @@ extension Proposer {
       let heads = chain.filter { job in
         graph[job].work == .none && (producers(for: job).isEmpty || !producers(for: job).allSatisfy(chain.contains))
       }
-      return [commits, commits + heads.map(droppingRepeats)]
+      let followers = chain.filter { !heads.contains($0) }
+      return [commits, heads.map(droppingRepeats) + followers.flatMap(commitsWithOffsets)]
     }
   }
 
@@ -73,8 +74,10 @@ extension Proposer {
       + (statesKept ? [set("state", "rewound", on: job, .exactlyOnce)] : [])
   }
 
+  /// One edit with the guarantee: without it, a real job stores the ids and the counts in separate writes.
   private func droppingRepeats(_ job: NodeID) -> Change {
-    var change = set("work", "idempotent", on: job, .idempotent)
+    let settings = commitsWithOffsets(job) + [set("work", "idempotent", on: job, .idempotent)]
+    var change = Change(settings[0].kind, graph[job].name, settings.flatMap(\.operations))
     change.assumption = "the code of `\(clipped(graph[job].name))` keeps the ids of its records, and drops a repeat"
     return change
   }

@@ -148,6 +148,12 @@ package final class FaultMenu: Sendable {
     }
   }
 
+  /// A restart between two pieces of work, which loses nothing but memory. A provider does that to a managed node too.
+  func idleRestart(of node: NodeID, at instant: SimInstant, nth: Int) -> FaultSite.Offer {
+    let rank = Rank(.crash, node.index, 3 * graph.steps.count + 4, nth: nth)
+    return offer(.crash(.node(node), restart: .zero, disk: .keep), .at(instant), 1, rank)
+  }
+
   private func canStop(_ node: NodeID) -> Bool { isWorker[node.index] || mustRideOut(.node(node)) }
 
   private func briefCrash(of node: NodeID) -> SimDuration { min(.seconds(1), graph.longestStop(of: node)) }

@@ -98,6 +98,8 @@ struct FaultWalk: Sendable {
   private var appends: [Appends]
   /// By node: its checkpoints.
   private var checkpoints: [[SimInstant]]
+  /// The nodes that have written to their memory since they were last idle.
+  private var memoryWriters: [NodeID] = []
   private let placementOfReplica: [Int?]
 
   /// The appends to one log at which its replicas are crashed, and the checkpoints of one job.
@@ -158,6 +160,7 @@ struct FaultWalk: Sendable {
         break
       }
     }
+    if !memoryWriters.isEmpty { noteIdleNodes(in: cluster, at: now, &found) }
     return found.sites + prolong(found.sites)
   }
 
@@ -263,7 +266,13 @@ struct FaultWalk: Sendable {
       if limit == nil { found.add(menu.skew(inWait: step, nth: nth), matched: nth - 1) }
     case .effect(let effect): activity[effect.unit.node.index] += 1
     case .row(let event):
+
       if event.outcome == .wrote || event.outcome == .staged { activity[event.unit.node.index] += 1 }
+      if event.outcome == .wrote, deployment[event.step].row?.storage == .memory,
+        !memoryWriters.contains(event.unit.node)
+      {
+        memoryWriters.append(event.unit.node)
+      }
     case .ended(_, let step): note(.after(.step(step)), &found)
     case .finished(let unit): note(.after(.work(unit.node)), &found)
     case .checkpointStored(let node):
@@ -306,6 +315,15 @@ struct FaultWalk: Sendable {
     guard !isOutageTold[node.index] else { return }
     isOutageTold[node.index] = true
     found.addFromStart(menu.outages(of: node))
+  }
+
+  /// Any other crash also fails the work in progress, which can hide the loss of memory. These runs are made from the
+  /// start, because a planned fault prolongs a hold that waits for the run to rest.
+  private mutating func noteIdleNodes(in cluster: Cluster<LabMachine>, at now: SimInstant, _ found: inout Found) {
+    let idle = memoryWriters.filter { deployment.machines(of: $0).allSatisfy { cluster[$0].machine.isIdle } }
+    memoryWriters.removeAll(where: idle.contains)
+    guard limit == nil else { return omissions.add(.laterRepetition, count: idle.count) }
+    found.addFromStart(idle.map { menu.idleRestart(of: $0, at: menu.next(now), nth: activity[$0.index]) })
   }
 
   /// The crashes strike before what has just been seen, so that their runs are made from the start.

@@ -32,7 +32,7 @@ final class PathSearch {
   private let races: RaceSearch?
   private let arrivals: ArrivalSearch?
   private var branches: BranchVariations
-  /// Those that need no race.
+  /// Those that need no race, and the same with `holdsSeparatingRequests`.
   private var paths: [Path] = []
   private var nextNumber: Int
   private var finishedRaces = RaceReport()
@@ -60,7 +60,7 @@ final class PathSearch {
     case .noFault: findPaths()
     case .simpleRaces:
       for index in paths.indices { reorder(&paths[index], throughHolds: 1) }
-      for path in paths { arrivals?.reorder(path.plan) }
+      for path in paths where path.plan.holds.isEmpty { arrivals?.reorder(path.plan) }
     case .shortFaults:
       for path in paths { faults.tryShortFaults(on: path.plan, number: path.number) }
       faults.varyDecisions()
@@ -92,12 +92,27 @@ final class PathSearch {
   private func findPaths() {
     let load = nextNumber / SearchTally.Place.pathsPerLoad
     while control.isWithinBounds, let plan = branches.next() {
-      if let path = path(of: plan) { paths.append(path) }
+      guard let path = path(of: plan) else { continue }
+      paths.append(path)
+      for hold in holdsSeparatingRequests(of: plan) { branches.add(plan, holds: [hold]) }
     }
     control.leave(.unsearchedPath, count: branches.remaining)
     // Under a bound on steps they come after the faults, which find more.
     if options.mostSteps == .max { runCombinations() }
     if control.isWithinBounds { control.tally.certain[load] = certain }
+  }
+
+  /// The requests of a load overlap. To lose its memory between two of them, a node needs one after the other.
+  private func holdsSeparatingRequests(of plan: BranchVariations.Plan) -> [Fault] {
+    let graph = setup.deployment.graph
+    let inMemory = graph.rows.indices.filter { graph.rows[$0].isInMemory }
+    guard !inMemory.isEmpty, plan.holds.isEmpty, setup.load.count > 1, options.faults > 0 else { return [] }
+    let index = GraphIndex(graph)
+    let owners = eachOnce(inMemory.filter { !index.isCache($0) }.compactMap { graph.rows[$0].owner })
+    var run = OrderedRun(setup.start([], plan.choices))
+    run.finish(pace: control.sharedProgress().pace)
+    return LateArrival.all(in: run.order, meetingAt: owners, setup.deployment).map { $0.holdUntilRest(setup.menu) }
+      .withoutRepeats
   }
 
   private func searchPathsOfArrivals() {

@@ -48,7 +48,11 @@ struct TermLedger: Sendable {
       let creation = TermChange(root: update.root, at: event)
       note(RowState(raw: update.state), ofRow: update.row, in: update.lineage.items, as: creation, catalogue)
     } else if case .rowUpdated(let update) = observation, update.isExpiry {
-      noteExpiry(update, catalogue)
+      if catalogue.graph.expiresByTimer(update.row) {
+        reset(after: update, catalogue)
+      } else {
+        keepEarlierLife(after: update, catalogue)
+      }
     }
   }
 
@@ -104,7 +108,25 @@ struct TermLedger: Sendable {
     }
   }
 
-  private mutating func noteExpiry(_ update: RowUpdate, _ catalogue: EffectCatalogue) {
+  /// An expiry is no moment, so it breaks nothing. What happens after it meets the row at `initial`.
+  private mutating func reset(after update: RowUpdate, _ catalogue: EffectCatalogue) {
+    let graph = catalogue.graph
+    for side in catalogue.terms.sides where side.term.row == update.row {
+      guard let fact = facts(of: side, under: update.root).firstIndex(where: { $0.value.items == update.items }) else {
+        continue
+      }
+      let position = position(of: side, root: update.root)
+      all[position][isCondition: side.isCondition][fact].holds = graph.holdsInitially(side.term)
+      guard all[position].counterexample(in: graph) != nil else { continue }
+      for (index, condition) in all[position].conditions.enumerated()
+      where !graph.areSiblings(condition.value.items, update.items) {
+        all[position].conditions[index].isSettled = true
+      }
+    }
+  }
+
+  /// The window of a job closes at no particular moment, so the row's last state goes on counting.
+  private mutating func keepEarlierLife(after update: RowUpdate, _ catalogue: EffectCatalogue) {
     for side in catalogue.terms.sides where side.term.row == update.row {
       guard side.isCondition || catalogue.graph.expectations.implies[side.implication].isNegated,
         let fact = facts(of: side, under: update.root).firstIndex(where: { $0.holds && $0.value.items == update.items })

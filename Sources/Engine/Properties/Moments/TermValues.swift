@@ -14,6 +14,8 @@ struct TermValues: Sendable {
     var isOfSharedValue = false
     /// True for the last state of a row that has expired, which no later write replaces.
     var isOfEarlierLife = false
+    /// True for a condition that `always` no longer tests, because only an expiry has ended its consequence.
+    var isSettled = false
     let change: TermChange
   }
 
@@ -34,7 +36,7 @@ struct TermValues: Sendable {
   /// The items for which the implication does not hold; nil if it holds for all.
   func counterexample(in graph: Graph) -> ItemPath? {
     let rule = graph.expectations.implies[implication]
-    var candidates = conditions.filter(\.holds).map(\.value.items)
+    var candidates = conditions.filter { $0.holds && !$0.isSettled }.map(\.value.items)
     if graph.holdsInitially(rule.condition) { candidates += consequences.map(\.value.items) + items }
     return candidates.lazy.flatMap(innerItems).first { value in
       guard holds(rule.condition, by: conditions, for: value, in: graph) else { return false }
@@ -83,6 +85,7 @@ extension TermValues.Fact: Fingerprintable {
     fingerprinter.feed(holds)
     fingerprinter.feed(isOfSharedValue)
     if isOfEarlierLife { fingerprinter.feed(true) }
+    if isSettled { fingerprinter.feed(2 as UInt64) }
     compensations.feed(into: &fingerprinter)
   }
 }

@@ -136,5 +136,7 @@ extension DeclaredRow {
 }
 
 extension Graph {
+  func expiresByTimer(_ row: Int) -> Bool { rows[row].expires != nil && storage(ofRow: row) != .job }
+
   func isLastingTransition(_ step: StepID) -> Bool { self[step].isTransition && rowStorage(at: step) != .memory }
 }

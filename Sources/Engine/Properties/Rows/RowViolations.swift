@@ -57,6 +57,10 @@ func brokenImplications(_ evidence: Evidence) -> [Anomaly] {
 
 private func breach(of position: Int, among roots: [UInt64], item: JudgedItem, _ evidence: Evidence) -> Anomaly? {
   let implication = evidence.graph.expectations.implies[position]
+  // Only the moments show whether the other term began before or after such an expiry.
+  let expiring = implication.isAlways ? implication.terms.compactMap(\.row).filter(evidence.graph.expiresByTimer) : []
+  let histories = expiring.flatMap { evidence.histories(of: $0, under: roots[0], item: item.path) }
+  if histories.contains(where: { $0.last.hasExpired || !$0.earlierLives.isEmpty }) { return nil }
   // Two cycling rows may move together, so only the cycle of a single one is judged as a whole.
   let cycling = implication.terms.compactMap(\.row).compactMap {
     evidence.history(of: $0, under: roots[0], item: item.path)

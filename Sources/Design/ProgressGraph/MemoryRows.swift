@@ -6,11 +6,19 @@ extension GraphIndex {
   /// steps is taken for a look-up, unless an expectation counts it.
   ///
   /// - Parameter row: a position in `Graph.rows`.
-  public func isCache(_ row: Int) -> Bool {
-    guard graph.rows[row].isInMemory else { return false }
+  public func isCache(_ row: Int) -> Bool { graph.rows[row].isInMemory && decidesNoWork(row) }
+
+  /// The same for any row with `in` or `expires`. A row that an expectation or a scan names stands for the work.
+  func decidesNoWork(_ row: Int) -> Bool {
+    guard graph.rows[row].owner != nil || graph.rows[row].expires != nil else { return false }
+    let judged = graph.expectations.ends.map(\.row) + graph.expectations.implies.flatMap(\.terms).compactMap(\.row)
     let accesses = graph.stepIDs.filter { graph[$0].row?.declared == row }
-    guard !accesses.contains(where: actsOnRefusal) else { return false }
-    let dependent = accesses.flatMap(steps(guardedBy:))
+    guard !judged.contains(row), !accesses.contains(where: { actsOnRefusal($0) || graph[$0].isScan }) else {
+      return false
+    }
+    let dependent = accesses.flatMap { read in
+      steps(guardedBy: read).filter { !accesses.contains($0) && !isInEveryBranch($0, of: read) }
+    }
     let counted = graph.expectations.once + graph.expectations.atMostOnce + graph.expectations.eventually
     let decidesWork = changesState(dependent) { effectNames(of: $0).contains(where: counted.contains) }
     return !decidesWork && !dependent.contains(where: steersCaller)
@@ -24,6 +32,16 @@ extension GraphIndex {
     return (own + callees.flatMap(steps(of:))).contains { step in
       if let callee = graph[step].verb.callee { return graph[callee].steps.isEmpty && isEffect(graph[step]) }
       return graph[step].verb.hasSideEffect && !graph.usesMemory(step)
+    }
+  }
+
+  /// True if each branch of the read has an equal step, and none can end before it.
+  private func isInEveryBranch(_ step: StepID, of read: StepID) -> Bool {
+    guard graph[step].parent == read, graph[step].row == nil, let branches = graph[read].row?.branches,
+      !steps(guardedBy: read).contains(where: { graph[$0].verb.endsHandler })
+    else { return false }
+    return branches.allSatisfy {
+      $0.count { graph[$0].verb == graph[step].verb && graph[$0].when == graph[step].when } == 1
     }
   }
 

@@ -38,7 +38,7 @@ public struct RowFlow: Sendable {
         written[handler].insert(RowSet(row: row))
       }
       // Requests that share a cache entry are still separate work.
-      if index.isCache(row) { continue }
+      if index.decidesNoWork(row) { continue }
       for handler in handlers(flow.reached(from: accesses.map { ($0.row?.visit ?? $0.handler).index })) {
         inherited[handler].insert(RowSet(row: row))
       }

@@ -85,7 +85,8 @@ public struct Protections: Sendable {
     var protection: Protection = isInInbox(step) ? .inbox : []
     if verb.version != nil, verb.key.map({ isStable($0, at: step) }) ?? true { protection.insert(.version) }
     if node.kind == .stream {
-      // The key of a stream job's state only names the row.
+      // The key of a stream job's state only names the row, unless that is declared with a field of its own.
+      if graph[step].row?.declared != nil, verb.key != nil { protection.formUnion(byKey(step, at: node)) }
       if node.state == .rewound { protection.insert(.checkpoint) }
       if node.work == .idempotent { protection.insert(.requestID) }
     } else if verb.key != nil || index[step].transaction == nil {

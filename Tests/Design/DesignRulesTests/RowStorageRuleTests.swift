@@ -28,6 +28,7 @@ import Testing
     ("in: worker, expires: 10s", kept, mail, ""),
     (counter, "kind: stream", "{write: seen, add: 1}", ""),
     (counter, kept, "{write: seen, add: 1}", "HW503"),
+    (counter, kept, "{write: seen, add: 1, key: id}", ""),
     (counter, kept, "{write: seen, to: 1}", ""),
     (counter, kept + ", work: idempotent", "{write: seen, add: 1}", ""),
     (counter, "work: durable", "{write: seen, add: 1}", ""),

@@ -57,12 +57,13 @@ enum EffectOutsideCheckpoint: Rule {
   }
 
   private static func repeatedCount(_ step: StepID, of row: String, _ design: Design) -> Finding {
-    Finding(
+    let setting = design.node(of: step).guarantee == .exactlyOnce ? "state: rewound" : "guarantee: exactly_once"
+    return Finding(
       design.node(of: step).name, "a job that restarts keeps `\(row)`, and counts its latest records again",
       at: .step(step), names: [row],
       // A bounded counter may be there to count the attempts.
       grade: design.graph[step].row?.isGuarded == true ? .warning : nil,
-      fix: "commit the state with the offsets (`guarantee: exactly_once`), and drop repeats with `work: idempotent`"
+      fix: "commit the state with the offsets (`\(setting)`), and drop repeats with `work: idempotent`"
     ).predicting([.state])
   }
 
@@ -71,7 +72,7 @@ enum EffectOutsideCheckpoint: Rule {
     let verb = graph[step].verb
     guard !design.isMarked(step), !graph.usesMemory(step), !design.onlySetsRow(step) else { return nil }
     if case .write(let name, _, nil) = verb {
-      let isCovered = !design.protection(of: step).isDisjoint(with: [.checkpoint, .inbox])
+      let isCovered = !design.protection(of: step).isDisjoint(with: [.checkpoint, .inbox, .key])
       return isCovered || design.node(of: step).work != .none ? nil : graph[name]
     }
     // A key that is new in each attempt has its own rule.

@@ -91,6 +91,22 @@ import Tracing
     #expect(try warnings(text.replacing("retry: 2", with: "retry: 2, key: order_id")) == [])
   }
 
+  @Test(arguments: [("dbos", []), ("step_functions", ["child"])])
+  func `some engines name the run of a child`(engine: String, open: [String]) {
+    let text = """
+      nodes:
+        web: {kind: client, do: [{call: parent, key: id}]}
+        parent: {engine: \(engine), do: [{call: child}]}
+        child: {engine: \(engine), do: [{effect: charge}]}
+      """
+    #expect(load(text).openDefaultNames.map(\.node) == open)
+  }
+
+  @Test func `the relay of an outbox stays an assumption`() throws {
+    let text = try fixture(Self.publisher).replacing("{send: mails}", with: "{tx: [{write: order}, {send: mails}]}")
+    #expect(try check(text).allAssumptions == ["the outbox relay of `shop` waits for the broker to confirm a send"])
+  }
+
   @Test func `a row in a node assumes nothing of a database`() throws {
     let text = """
       rows: {cached: {by: id, states: [full], in: shop, memory: true}}

@@ -18,6 +18,7 @@ extension RealSystem {
         work: durable, retry: 69, backoff: 500ms, max_backoff: 60s, exhausted: pause, dedup_window: 24h, late: joins, \
         timeout: 11m
         """,
+      traits: Traits(namesChildRuns: true),
       client: [.randomStartID(see: "the idempotency key or workflow id of each start")]),
     RealSystem(
       name: "step_functions", title: "AWS Step Functions, Standard",
@@ -49,6 +50,7 @@ extension RealSystem {
       defaults: """
         work: durable, retry: 0, factor: 1, max_backoff: none, exhausted: fail, dedup_window: running, timeout: 30m
         """,
+      traits: Traits(namesChildRuns: true),
       client: [.randomStartID(see: "the instance id of each start")]),
     RealSystem(
       name: "inngest", title: "Inngest",
@@ -64,6 +66,7 @@ extension RealSystem {
         work: durable, retry: 0, backoff: 1s, max_backoff: 1h, exhausted: fail, dedup_window: forever, timeout: none, \
         attempts: worker, takeover: never
         """,
+      traits: Traits(namesChildRuns: true),
       client: [.randomStartID(see: "the workflow id of each start (`SetWorkflowID`)")]),
     RealSystem(
       name: "camunda", title: "Camunda 8",
@@ -83,7 +86,11 @@ extension RealSystem {
         work: durable, retry: 0, backoff: 500ms, max_backoff: 128s, jitter: 1s, exhausted: fail, dedup_window: none, \
         timeout: none, takeover: never, resume: checkpoint
         """,
-      client: [ClientDefault(.onRestart, "abandon", "nothing resumes a thread", see: "whether the program calls `invoke(None, config)` for open threads when it starts")]),
+      client: [
+        ClientDefault(
+          .onRestart, "abandon", "nothing resumes a thread",
+          see: "whether the program calls `invoke(None, config)` for open threads when it starts")
+      ]),
   ]
 
   static let streamEngines: [RealSystem] = [
@@ -91,7 +98,9 @@ extension RealSystem {
       name: "kafka_streams", title: "Kafka Streams",
       defaults: "kind: stream, guarantee: at_least_once, checkpoint: 30s, transaction_timeout: none, state: kept",
       reader: "start: earliest",
-      traits: Traits(exactlyOnce: "checkpoint: 100ms, transaction_timeout: 10s, offsets: transaction, state: rewound", exactlyOnceReadsCommitted: true),
+      traits: Traits(
+        exactlyOnce: "checkpoint: 100ms, transaction_timeout: 10s, offsets: transaction, state: rewound",
+        exactlyOnceReadsCommitted: true),
       client: [.uncommittedReads(see: "isolation.level")]),
     RealSystem(
       name: "flink", title: "Apache Flink with Kafka",

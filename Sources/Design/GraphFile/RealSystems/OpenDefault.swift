@@ -102,9 +102,14 @@ private struct OpenDefaultFinder {
 
   /// The `key` of a call is the id of the run that it starts. That of a record may only select a partition.
   private func areStartsKeyed(_ node: NodeID) -> Bool {
-    let calls = graph.steps.map(\.verb).filter { $0.callee.map { graph[$0].node } == node }
+    let calls = graph.steps.filter { $0.verb.callee.map { graph[$0].node } == node }
     let readsChannels = graph[node].handlers.contains { !graph[$0].channels.isEmpty }
-    return !readsChannels && !calls.isEmpty && calls.allSatisfy { $0.key.map(graph.isFresh) == false }
+    guard !readsChannels, !calls.isEmpty else { return false }
+    let namesChildren = RealSystem.engine(of: sources.nodes[node.index].value)?.traits.namesChildRuns == true
+    return calls.allSatisfy { call in
+      if let key = call.verb.key { return !graph.isFresh(key) }
+      return namesChildren && graph[graph[call.handler].node].engine == graph[node].engine
+    }
   }
 
   private func readerSites(of node: NodeID) -> [Site] {

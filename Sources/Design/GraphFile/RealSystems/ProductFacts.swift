@@ -55,4 +55,10 @@ public struct ProductFacts: Sendable {
 
 extension Channel {
   public var productFacts: ProductFacts { .of(product) }
+
+  /// True if the usual client of its product does not wait for the broker.
+  package var isUnconfirmedByDefault: Bool {
+    guard let product else { return false }
+    return RealSystem.products.first { $0.name == product }?.client.contains { $0.key == .confirmation } == true
+  }
 }

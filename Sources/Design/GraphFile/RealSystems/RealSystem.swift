@@ -48,6 +48,8 @@ struct RealSystem: Sendable {
     var recordsChanges = false
     /// How long the engine deduplicates workflow starts that have a key (`dedup_window`).
     var keyedStartMemory: SimDuration?
+    /// True if a run that another run of the same engine starts gets its id from that parent.
+    var namesChildRuns = false
     /// True if the real engine has no default `timeout`, so the model assumes one and raises it for long steps.
     var assumesTimeout = false
     /// The default settings that apply instead when a node has `guarantee: exactly_once`.

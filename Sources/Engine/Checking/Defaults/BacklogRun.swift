@@ -47,8 +47,8 @@ struct BacklogRun {
       var run = RunSpecification(faults: plan.faults.map(FaultText(graph: deployment.graph).named))
       run.load = load
       let harm =
-        "the poll after an outage outlasts the `max_hold` of `\(clipped(graph[channel].name))`, "
-        + "\(graph[channel].hold.written), and is delivered again (HW106)"
+        "rule HW106 fails: the poll after an outage outlasts the `max_hold` of `\(clipped(graph[channel].name))`, "
+        + "\(graph[channel].hold.written), and is delivered again"
       return .init(harm: harm, run: run)
     }
     return nil

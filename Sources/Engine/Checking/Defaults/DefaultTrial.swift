@@ -141,7 +141,9 @@ final class DefaultTrial: Sendable {
       }
       return !isKnown && RuleBook.guide(to: finding.code) != nil
     }
-    return new.map { Failure(harm: "rule \($0.code) fails, although no run did: \($0.message)") }
+    guard let new else { return nil }
+    let condition = new.code == Self.slowWorkCode ? "at its slowest, with all retries, " : ""
+    return Failure(harm: "rule \(new.code) fails, although no run did: \(condition)\(new.message)")
   }
 
   private func list(_ names: [String]) -> String { enumerated(names.map { "`\(clipped($0))`" }, limit: 3) }

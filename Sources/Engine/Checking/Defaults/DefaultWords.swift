@@ -30,6 +30,7 @@ struct DefaultWords {
       let setting = open.sites.map(\.real.realSetting).withoutRepeats.joined(separator: " and ")
       return "look at \(setting), then write \(statement(of: open)), or the value that you find "
         + "(by default `\(open.sites[0].real.value)`)"
+        + (open.key == .poll ? "; a larger poll needs an `on_error`, such as `retry`, to keep its order" : "")
     }.joined(separator: "; ")
   }
 

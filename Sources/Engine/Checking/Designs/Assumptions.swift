@@ -9,7 +9,10 @@ extension Graph {
   /// (docs/pass.md#what-a-pass-assumes).
   var assumptions: [String] {
     let ofKeys = [uniqueAssumption, keyAssumption, secondStartAssumption]
-    let others = [answerAssumption, responseTimeAssumption, isolationAssumption, freshReadAssumption, delayAssumption]
+    let others = [
+      answerAssumption, responseTimeAssumption, isolationAssumption, freshReadAssumption, delayAssumption,
+      relayAssumption,
+    ]
     return (ofKeys + others).compactMap(\.self) + senderAssumptions + assumptionsAboutNodes
   }
 
@@ -43,6 +46,18 @@ extension Graph {
       let senders = (link.senders.count > 1 ? "one of " : "") + list(names(ofStarts: link.senders))
       return "\(senders) signals each run that waits at \(list([FaultText(graph: self).path(of: link.wait)]))"
     }
+  }
+
+  /// No key describes a relay that does not wait, so no trial can decide this.
+  private var relayAssumption: String? {
+    guard !isOnPlatform else { return nil }
+    let senders = stepIDs.compactMap { step -> String? in
+      guard let channel = self[step].verb.output, self[channel].isUnconfirmedByDefault else { return nil }
+      let node = self[self[self[step].handler].node]
+      let usesOutbox = node.kind != .stream && (node.work == .transactional || isInTransaction(step))
+      return usesOutbox ? node.name : nil
+    }
+    return senders.isEmpty ? nil : "the outbox relay of \(list(senders)) waits for the broker to confirm a send"
   }
 
   private var delayAssumption: String? {

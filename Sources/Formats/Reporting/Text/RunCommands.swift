@@ -10,7 +10,9 @@ extension RunSpecification {
     let logs = report.logs == .ideal ? " --logs ideal" : ""
     // No option names an interleaving, so it has to be found again and saved.
     if isInterleaving { return "headway check \(quotedPath(file)) --exhaustive --save runs\(logs)" }
-    return (["headway", verb, quotedPath(file)] + options(seed: report.seed)).joined(separator: " ") + logs
+    // The trace of a poll that is repeated has many thousands of lines.
+    let summary = verb == "run" && realDefaults != nil && load != nil ? " --summary" : ""
+    return (["headway", verb, quotedPath(file)] + options(seed: report.seed)).joined(separator: " ") + logs + summary
   }
 
   /// - Parameter usual: the seed of the report.

@@ -107,6 +107,18 @@ import Tracing
     #expect(try check(text).allAssumptions == ["the outbox relay of `shop` waits for the broker to confirm a send"])
   }
 
+  @Test(arguments: [("order_id", []), ("user_id", ["`job` repartitions `orders` by `order_id`"])])
+  func `a job is assumed to repartition by the field of its rows`(key: String, expected: [String]) {
+    let text = """
+      channels: {orders: {kind: topic, key: \(key)}}
+      rows: {seen: {by: order_id, states: [known], in: job}}
+      nodes:
+        web: {kind: client, do: [{publish: orders}]}
+        job: {kind: stream, trigger: orders, do: [{write: seen, to: known}]}
+      """
+    #expect(Lab.check(load(text), CheckOptions(run: Self.options.run, faults: 0)).assumptions == expected)
+  }
+
   @Test func `a row in a node assumes nothing of a database`() throws {
     let text = """
       rows: {cached: {by: id, states: [full], in: shop, memory: true}}

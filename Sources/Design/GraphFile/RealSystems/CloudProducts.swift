@@ -53,7 +53,12 @@ extension RealSystem {
         """,
       // Azure Functions stores its position after an exception too, but not after a crash.
       functionReader: "batch: 100, partial: all, max_deliveries: 1", required: [.commit],
-      facts: ProductFacts(offsetKeeper: .readerOrPlatform, maxima: "retention: 90d")),
+      facts: ProductFacts(offsetKeeper: .readerOrPlatform, maxima: "retention: 90d"),
+      client: [
+        ClientDefault(
+          .onError, "skip", "the processor skips an event whose error the handler has caught",
+          see: "the `catch` in the event handler")
+      ]),
   ]
 
   private static let pubSubClient = [

@@ -108,7 +108,7 @@ private struct OpenDefaultFinder {
     let namesChildren = RealSystem.engine(of: sources.nodes[node.index].value)?.traits.namesChildRuns == true
     return calls.allSatisfy { call in
       if let key = call.verb.key { return !graph.isFresh(key) }
-      return namesChildren && graph[graph[call.handler].node].engine == graph[node].engine
+      return namesChildren && call.isRecorded && graph[graph[call.handler].node].engine == graph[node].engine
     }
   }
 

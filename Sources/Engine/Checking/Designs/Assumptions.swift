@@ -121,7 +121,18 @@ extension Graph {
       let limit = reader(handler, of: channel).limit(at: node)
       if limit?.deliveries != 1 || limit?.then == .park { all.append("retries or parks a failed record itself") }
     }
-    return all
+    return all + (node.kind == .stream ? channels.compactMap { repartitioning(of: $0, by: handler) } : [])
+  }
+
+  /// A job's rows are the same for all partitions here, while a real store has only the records of its own.
+  private func repartitioning(of channel: ChannelID, by handler: HandlerID) -> String? {
+    guard self[channel].partitions > 1, !rows.isEmpty else { return nil }
+    let used = steps.filter { $0.handler == handler }.compactMap { $0.row?.declared }
+    let written = steps.filter { $0.verb.output == channel }.map { $0.verb.key ?? self[channel].key }
+    let keys = written.isEmpty ? [self[channel].key] : written
+    let fields = used.filter { storage(ofRow: $0) == .job }.map { rows[$0].field }
+    let others = fields.filter { field in keys.contains { $0 != field } }
+    return others.isEmpty ? nil : "repartitions \(list([self[channel].name])) by \(list(others.map { self[$0] }))"
   }
 
   private func storesOwnOffset(_ handler: HandlerID, in channel: ChannelID) -> Bool {

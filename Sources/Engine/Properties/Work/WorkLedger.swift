@@ -132,10 +132,7 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
     lastSeenAt = step
     switch observation {
     case .arrived(let unit, _): noteArrival(of: unit, step: step)
-    case .accepted(let unit):
-      let work = note(unit, step) { $0.acceptedAt = step }
-      // An engine's server accepts work before a worker has it.
-      if works[work].arrivedAt < 0 { link(work, toTriggerOf: unit) }
+    case .accepted(let unit): noteAcceptance(of: unit, step: step)
     case .began(let unit, let at):
       noteStep(unit, at, step: step) { $0.noteBeginning(of: at, in: unit.strand) }
     case .ended(let unit, let at):
@@ -198,6 +195,12 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
     case .started(let node, let root): noteRoot(root, at: node, timer: nil, step: step)
     case .due(let timer), .missed(let timer): noteRoot(timer.root, at: timer.node, timer: timer, step: step)
     }
+  }
+
+  private func noteAcceptance(of unit: WorkUnit, step: EventStep) {
+    let work = note(unit, step) { $0.acceptedAt = step }
+    // An engine's server accepts work before a worker has it.
+    if works[work].arrivedAt < 0 { link(work, toTriggerOf: unit) }
   }
 
   @inline(never)

@@ -3,8 +3,8 @@ import CLibYAML
 /// The wrapper around libyaml, and the only code that uses it. It expands no alias and interprets no tag.
 ///
 /// Before libyaml sees a text, `*` and `?` are replaced by private-use characters, so that it neither follows an alias
-/// nor accepts a collection as a key. Either could make its work more than linear. In another tool's file, the `?` before
-/// a long key stays.
+/// nor accepts a collection as a key. Either could make its work more than linear. In another tool's file, the `?`
+/// before a long key stays.
 package struct YamlParser {
   package enum Failure: Error {
     /// A syntax error, with libyaml's message.

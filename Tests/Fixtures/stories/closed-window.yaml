@@ -1,3 +1,10 @@
+# Why was the work of join lost?
+# pay crashes and is down for 10m
+# join.orders writes order
+# the lease expires and orders redelivers
+# the 5m window has closed, so join forgets order
+# join.payments finds no order
+# order has expired, and parcel never happens
 rows: {order: {by: order_id, in: join, expires: 5m}}
 channels:
   orders: {kind: topic, dlq: true, redrive: ops}

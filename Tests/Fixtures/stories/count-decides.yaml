@@ -1,3 +1,10 @@
+# Why did accepted and rejected not exclude each other?
+# tally sets votes to 1
+# tally crashes
+# tally counts the same work again, so votes is 2
+# tally finds votes at 2
+# tally publishes accepted to results
+# tally publishes rejected to results as well
 rows: {votes: {by: order_id, range: [0, 2], in: tally}}
 channels:
   checks: {kind: topic, partitions: 1, dlq: true, redrive: ops}

@@ -1,3 +1,9 @@
+# Why is votes stuck in 2?
+# tally sets votes to 1
+# tally crashes
+# checks redelivers to tally
+# tally counts the same work again, so votes is 2
+# votes stays in 2
 rows: {votes: {by: order_id, range: [0, 2], in: tally}}
 channels: {checks: {kind: topic, dlq: true, redrive: ops}}
 nodes:

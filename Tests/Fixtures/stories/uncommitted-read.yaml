@@ -1,3 +1,9 @@
+# Why was charge done twice?
+# fares hands out a record that is never committed (isolation: read_uncommitted)
+# billing performs charge
+# pricing crashes
+# trips redelivers to pricing
+# billing performs charge again (no key)
 channels:
   trips: {kind: topic, dlq: true, redrive: ops}
   fares: {kind: topic, dlq: true, redrive: ops}

@@ -1,4 +1,4 @@
-# check: PASS
+# check: INCOMPLETE
 # Two votes accept nothing, whether or not the first has expired. Nor is the first a claim of the second.
 rows:
   votes: {by: order_id, range: [0, 3], in: tally, expires: 5m}

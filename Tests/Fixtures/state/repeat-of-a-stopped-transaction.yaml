@@ -1,4 +1,4 @@
-# check: PASS
+# check: INCOMPLETE
 # The second request has the key of the first, so it stops where the transaction of that one has stopped.
 rows:
   loan: {by: loan_id, states: [open, approved, expired], initial: expired}

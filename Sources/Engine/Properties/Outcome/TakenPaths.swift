@@ -55,7 +55,8 @@ extension Evidence {
     }
     let steps = catalogue.index.steps(of: work.unit.handler)
     // An earlier attempt of its own may have committed the transaction, and lost the step.
-    if work.begun.contains(step) || steps.contains(where: { meetsOwnClaim(at: $0, in: position, of: position) }) {
+    let mayHaveCommitted = work.begun.contains(step) && !isRolledBack(step, in: position)
+    if mayHaveCommitted || steps.contains(where: { meetsOwnClaim(at: $0, in: position, of: position) }) {
       return false
     }
     if graph[work.unit.node].work == .transactional, work.ended.isEmpty { return true }
@@ -66,6 +67,17 @@ extension Evidence {
       let inner = steps.filter { catalogue.nestings[$0.index].dropFirst().contains(transaction) }
       let decidesStep = inner.contains(step) || inner.contains { graph[$0].verb.isStop }
       return decidesStep && !inner.contains(where: work.ended.contains)
+    }
+  }
+
+  /// True if a transition before the step in its transaction has passed its guard, and was never committed.
+  private func isRolledBack(_ step: StepID, in position: Int) -> Bool {
+    guard let transaction = catalogue.index[step].transaction else { return false }
+    let work = ledger.works[position]
+    return work.begun.elements.contains { write in
+      guard graph.isLastingTransition(write), catalogue.index[write].transaction == transaction else { return false }
+      let isSkipped = work.rare.outdated.contains(write) || work.rare.recognised.contains(write)
+      return catalogue.index.precedes(write, step) && !isSkipped && !ledger.rows.has(position, write, .wrote)
     }
   }
 

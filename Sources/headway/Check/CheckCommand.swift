@@ -262,7 +262,9 @@ struct CheckCommand: ParsableCommand {
   }
 
   /// Under a budget, trials, traces and advice wait until every design is checked, so that they change no verdict.
-  private func helped(_ all: [Checked?], for form: Delivery.Form, known: Baseline?, _ limit: WorkLimit, _ line: ProgressLine) -> [Checked?] {
+  private func helped(
+    _ all: [Checked?], for form: Delivery.Form, known: Baseline?, _ limit: WorkLimit, _ line: ProgressLine
+  ) -> [Checked?] {
     let workers = crews(graphs: all.count).graphs
     let tried = workers.map(all.count) { position -> Checked? in
       guard var design = all[position], design.awaitsHelp, let loaded = design.loaded else { return all[position] }

@@ -123,7 +123,9 @@ struct ChangeOptions: ParsableArguments {
 
   @Option(
     name: .customLong("with"),
-    help: ArgumentHelp("Try a remedy for overload, or the default of a warning HW115, without editing the file. Repeatable.", valueName: "node.key=value"),
+    help: ArgumentHelp(
+      "Try a remedy for overload, or the default of a warning HW115, without editing the file. Repeatable.",
+      valueName: "node.key=value"),
     transform: Self.parse)
   var asked: [Setting] = []
 

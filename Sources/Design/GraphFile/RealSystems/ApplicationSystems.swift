@@ -18,7 +18,9 @@ extension RealSystem {
         dedup: none, retention: forever
         """,
       reader: "pull: true", traits: Traits(renewsLease: false),
-      client: [ClientDefault(.concurrency, "5", "a server has five threads for each CPU, up to 20", see: "`WorkerCount`")]),
+      client: [
+        ClientDefault(.concurrency, "5", "a server has five threads for each CPU, up to 20", see: "`WorkerCount`")
+      ]),
     RealSystem(
       name: "stripe_webhooks", title: "Stripe webhooks, live mode",
       defaults: """

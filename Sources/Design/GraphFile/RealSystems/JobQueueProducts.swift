@@ -23,7 +23,12 @@ extension RealSystem {
         """,
       reader: "prefetch: 3", consumer: "ack: before",
       tracing: Tracing(library: .celery),
-      client: [.celeryPool, ClientDefault(.confirmation, "false", "Celery asks for no confirmation", see: "`confirm_publish` in `broker_transport_options`")]),
+      client: [
+        .celeryPool,
+        ClientDefault(
+          .confirmation, "false", "Celery asks for no confirmation",
+          see: "`confirm_publish` in `broker_transport_options`"),
+      ]),
     RealSystem(
       name: "celery_sqs", title: "Celery on Amazon SQS",
       defaults: """

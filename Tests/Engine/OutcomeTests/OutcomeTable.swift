@@ -268,9 +268,15 @@ struct OutcomeTable {
     }
   }
 
+  /// An invocation that an engine stores is in none of the node's channels.
+  private func handler(of node: NodeID, reading channel: ChannelID) -> HandlerID {
+    graph[node].handlers.first { graph[$0].channels.contains(channel) } ?? graph[node].handlers[0]
+  }
+
   private mutating func readRecords(_ event: WorkObservation) {
     func set(_ record: StoredTrigger, _ state: RecordState) {
-      let readers = record.consumer.map { [graph[$0].handlers[0]] } ?? design.consumers(of: record.channel)
+      let readers =
+        record.consumer.map { [handler(of: $0, reading: record.channel)] } ?? design.consumers(of: record.channel)
       for key in readers.map({ Key(root: record.root, handler: $0) }) {
         guard state != .stored || self[key].records[record.message] == nil else { continue }
         works[key, default: Work()].records[record.message] = state
@@ -282,7 +288,7 @@ struct OutcomeTable {
     case .parked(let record): set(record, .parked)
     case .expired(let record): set(record, .expired)
     case .recovery(.redriven(let record)):
-      let key = record.consumer.map { Key(root: record.root, handler: graph[$0].handlers[0]) }
+      let key = record.consumer.map { Key(root: record.root, handler: handler(of: $0, reading: record.channel)) }
       if let key { works[key]?.records[record.message] = .stored }
     default: break
     }

@@ -55,12 +55,14 @@ struct JobHistory {
     return all.contains([]) ? [] : all[0]
   }
 
-  /// The commit of a transactional handler has no event, so a crash after its last step can be on either side of it.
+  /// The commit at the end of a record has no event, so a crash after the last step can be on either side of it.
   private func timings(of job: RandomJob) -> [[ReferenceJob.Event]] {
-    guard job.work == .transactional, job.keepsState else { return [events] }
+    guard job.work != .none, job.keepsState else { return [events] }
     return events.reduce([[]]) { timings, event in
-      guard case .interrupted(let record, let operations) = event else { return timings.map { $0 + [event] } }
-      return timings.flatMap { [$0 + [event], $0 + [.interrupted(record, operations: operations + 1)]] }
+      guard case .interrupted(let record, let operations, _) = event else { return timings.map { $0 + [event] } }
+      return timings.flatMap {
+        [$0 + [event], $0 + [.interrupted(record, operations: operations, hasCommitted: true)]]
+      }
     }
   }
 
@@ -107,7 +109,7 @@ struct JobHistory {
   private func slot(of unit: WorkUnit) -> Int? { open.firstIndex { $0.record == records[unit.trigger] } }
 
   private mutating func restart() {
-    events += open.map { .interrupted($0.record, operations: $0.operations.count) } + [.restart]
+    events += open.map { .interrupted($0.record, operations: $0.operations.count, hasCommitted: false) } + [.restart]
     open = []
     memory = [:]
   }

@@ -18,7 +18,8 @@ struct ReferenceJob {
     case started(Record)
     case finished(Record)
     /// A crash ends the work after this many reads, writes and commits.
-    case interrupted(Record, operations: Int)
+    /// `hasCommitted` matters only if that was all of them.
+    case interrupted(Record, operations: Int, hasCommitted: Bool)
     case checkpoint
     /// After a crash, or a lease that has expired.
     case restart
@@ -51,8 +52,9 @@ struct ReferenceJob {
   private struct Attempt {
     var entry: Entry
     var operationsLeft: Int
-    /// It is stored with the next write, or at the end.
+    /// These two are stored with the next lasting write, or at the end.
     var seen: [Int: Value]
+    var completed: Set<Int> = []
   }
 
   private enum Exit { case next, stopped, crashed }
@@ -84,8 +86,12 @@ struct ReferenceJob {
     case .appended(let record, let milliseconds):
       log.append(Entry(record: record, milliseconds: milliseconds, isCopy: log.contains { $0.record == record }))
     case .started(let record): start(record)
-    case .finished(let record): process(record, operations: nil)
-    case .interrupted(let record, let operations): process(record, operations: operations)
+    case .finished(let record):
+      guard let position = end(record) else { break }
+      process(log[position], operations: .max, commits: true)
+      finished.insert(position)
+    case .interrupted(let record, let operations, let hasCommitted):
+      if let position = end(record) { process(log[position], operations: operations, commits: hasCommitted) }
     case .checkpoint: checkpoint = (store, finished)
     case .restart:
       if !job.keepsState { store = checkpoint.store }
@@ -114,17 +120,28 @@ struct ReferenceJob {
     return isSamePartition || job.hasWindows && isOlder
   }
 
+  /// Returns the record's position in the log.
+  private mutating func end(_ record: Record) -> Int? {
+    running.firstIndex { log[$0].record == record }.map { running.remove(at: $0) }
+  }
+
   /// Records with a common row never run at once, so each can be processed whole at its end.
-  ///
-  /// - Parameter operations: nil unless a crash ends the work.
-  private mutating func process(_ record: Record, operations: Int?) {
-    guard let slot = running.firstIndex(where: { log[$0].record == record }) else { return }
-    let position = running.remove(at: slot)
-    var attempt = Attempt(entry: log[position], operationsLeft: operations ?? .max, seen: store.seen[record] ?? [:])
-    _ = job.work == .transactional ? transact(job.steps, id: 0, &attempt) : run(job.steps, &attempt)
-    guard operations == nil else { return }
-    store.seen[record] = attempt.seen
-    finished.insert(position)
+  private mutating func process(_ entry: Entry, operations: Int, commits: Bool) {
+    let wholeHandler = 0
+    if hasCompleted(wholeHandler, entry.record) { return }
+    let before = store
+    var attempt = Attempt(entry: entry, operationsLeft: operations, seen: store.seen[entry.record] ?? [:])
+    if run(job.steps, &attempt) != .crashed, commits {
+      if job.work == .transactional { attempt.completed.insert(wholeHandler) }
+      remember(attempt)
+    } else if job.work == .transactional {
+      store = before
+    }
+  }
+
+  private mutating func remember(_ attempt: Attempt) {
+    store.seen[attempt.entry.record] = attempt.seen
+    store.completed[attempt.entry.record, default: []].formUnion(attempt.completed)
   }
 
   // MARK: Steps
@@ -152,8 +169,8 @@ struct ReferenceJob {
       if step.isKeyed, !store.keys.insert(entry.record.request).inserted { return .next }
       guard allowed.isEmpty || allowed.contains(read(row, at: step, &attempt)) else { return run(otherwise, &attempt) }
       write(change, to: row, for: entry)
-      store.seen[entry.record] = attempt.seen
-      if job.work == .idempotent { store.completed[entry.record, default: []].insert(step.id) }
+      if job.work == .idempotent { attempt.completed.insert(step.id) }
+      if !job.rows[row].isInMemory { remember(attempt) }
       return .next
     }
   }
@@ -166,7 +183,8 @@ struct ReferenceJob {
       store = before
       return .crashed
     }
-    store.completed[attempt.entry.record, default: []].insert(id)
+    attempt.completed.insert(id)
+    remember(attempt)
     return exit
   }
 

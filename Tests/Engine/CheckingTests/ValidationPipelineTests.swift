@@ -10,7 +10,7 @@ import Testing
 @Suite struct ValidationPipelineTests {
   private static let bothDecisions = "exclusive validated, failed"
 
-  @Test(arguments: ["{crash: tally, after: passes}", "{crash: inventory, after: work}"])
+  @Test(arguments: ["{crash: tally, after: checks/passes}", "{crash: inventory, after: work}"])
   func `a pass that is counted twice validates a failed order`(fault: String) throws {
     let design = try text(of: "validation", fraudSays: "fail")
     #expect(try !JudgedRun(design).violated.contains(Self.bothDecisions))
@@ -31,11 +31,12 @@ import Testing
     #expect(try check(text(of: "validation-repaired")).verdict(failOn: .warning) == .pass)
   }
 
-  @Test(arguments: [
-    ("expires: 1d", "expires: 5m", AnomalyCode.stuck),
-    ("guarantee: exactly_once\n    handlers:", "handlers:", .diverge),
-    ("to: released", "to: reserved", .state),
-  ])
+  @Test(
+    arguments: Sweep.table([
+      ("expires: 1d", "expires: 5m", AnomalyCode.stuck),
+      ("guarantee: exactly_once\n    handlers:", "handlers:", .diverge),
+      ("to: released", "to: reserved", .state),
+    ]))
   func `a regression fails the repaired pipeline`(old: String, new: String, code: AnomalyCode) throws {
     let report = try check(text(of: "validation-repaired").replacing(old, with: new))
     #expect(try #require(report.search).violations.contains { $0.code == code })
@@ -51,6 +52,8 @@ import Testing
   }
 
   private func check(_ text: String) throws -> GraphReport {
-    Lab.check(try graph(text).loaded, CheckOptions(run: RunOptions(logs: .ideal)))
+    var options = CheckOptions(run: RunOptions(logs: .ideal))
+    options.isTraced = false
+    return Lab.check(try graph(text).loaded, options)
   }
 }

@@ -100,11 +100,19 @@ import Testing
   }
 
   @Test func `under random keys and saves, the title has the verdict of check or none`() {
-    // Each seed needs a folder without a saved session.
-    Law.check(Sweep.seeds(20, from: 1), minimumPercent: 100) { try Self().compareTitles(seed: $0) }
+    Law.check(Sweep.seeds(20, from: 1), minimumPercent: 100) { seed in
+      var chance = SeededGenerator(seed: seed)
+      var shown: Set<Substring> = []
+      // A title that never changes shows nothing. Pending edits can conflict with every save that would change it, so
+      // each further try has a new lab in a new folder.
+      for _ in 0..<12 where shown.count < 2 { shown = try Self().compareTitles(using: &chance) }
+      #expect(shown.count > 1, "the title showed fewer than two verdicts")
+      return .checked
+    }
   }
 
-  private func compareTitles(seed: UInt64) throws -> Law.Outcome {
+  /// Returns the verdicts that the title has shown.
+  private func compareTitles(using chance: inout SeededGenerator) throws -> Set<Substring> {
     let half = shop.replacing("charge}", with: "charge, key: id}")
     let sound = half.replacing("order}", with: "order, key: id}")
     let known = shop + "scenarios: {lost: {faults: [{drop: shop -> web}], outcome: [DUP]}}\n"
@@ -113,13 +121,11 @@ import Testing
       "\r", "\r", "\r", "\r", "\u{1B}OB", "\u{1B}OA", "\t", "u", "\u{12}", "1", "9", "S0", "G", "g", "fcc", "V",
       "Wkid\r", "Wx", "\u{1B}", "\u{1B}", "e", "v",
     ]
-    var chance = SeededGenerator(seed: seed)
     var checked: [String: Substring?] = [:]
-    var shown: [Substring] = []
+    var shown: Set<Substring> = []
     let lab = try open()
     try lab.show("Enter try the fix")
-    // A title that never changes shows nothing, so some seeds need more keys.
-    for turn in 0..<400 where turn < Sweep.input(80, small: 30) || Set(shown).count < 2 {
+    for _ in 0..<Sweep.input(80, small: 30) {
       if Int.random(in: 0..<5, using: &chance) == 0 {
         try folder.write("shop.yaml", #require(texts.randomElement(using: &chance)))
       } else {
@@ -130,9 +136,8 @@ import Testing
       let text = try file()
       if checked[text] == nil { checked[text] = try checkedVerdict() }
       #expect(word == checked[text], "\(text)\n\(lab.screen.text)")
-      shown.append(word)
+      shown.insert(word)
     }
-    #expect(Set(shown).count > 1, "the title showed fewer than two verdicts")
-    return .checked
+    return shown
   }
 }

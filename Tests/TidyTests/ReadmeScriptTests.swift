@@ -45,6 +45,21 @@ import Testing
     #expect(try bench.run("Scripts/check-docs", ["README.md"]).output.hasSuffix("README: \(tally)\n"))
   }
 
+  @Test func `a diff edits the file for the commands below it`() throws {
+    let page = Self.page(editing: "-a: [*]\n+a: &x\n…\n b\n-c\n+d\n+e") + "\n```sh\n$ xargs <x.yaml\na: &x b b d e\n```"
+    #expect(try check(page).result.output.hasSuffix("1 passed, 0 failed\n"))
+    #expect(try check(page, accepting: true).text == page + "\n")
+  }
+
+  @Test(arguments: ["-z", "-b", "-a", "+d", "-c\nd"])
+  func `a diff that does not fit exactly one place fails`(_ diff: String) throws {
+    #expect(try check(Self.page(editing: diff)).result.status == 1)
+  }
+
+  private static func page(editing diff: String) -> String {
+    "```yaml x.yaml\na: [*]\nb\nb\nc\n```\n```diff x.yaml\n\(diff)\n```"
+  }
+
   private func check(
     _ readme: String, accepting: Bool = false
   ) throws -> (result: ScriptBench.Result, text: String) {

@@ -1,6 +1,6 @@
 import ProgressGraph
 
-/// What a cell predicts: the anomaly codes, and whether the caller was told of a clean failure (FAIL).
+/// What a cell predicts: the anomaly codes, and whether the request was refused with no effect left.
 struct Expected: Equatable, Sendable, CustomStringConvertible {
   var codes: Set<AnomalyCode> = []
   var isFailure = false
@@ -24,7 +24,7 @@ struct Expected: Equatable, Sendable, CustomStringConvertible {
   func and(_ other: Expected, if condition: Bool) -> Expected { condition ? self + other : self }
 
   var description: String {
-    let words = codes.sorted().map(\.rawValue) + (isFailure ? ["FAIL"] : [])
+    let words = codes.sorted().map(\.rawValue) + (isFailure ? ["refused"] : [])
     return words.isEmpty ? "OK" : words.joined(separator: " ")
   }
 

@@ -4,7 +4,7 @@ import Results
 import Testing
 import Tracing
 
-/// The one place where the tables meet the engine: a graph text and a scenario in, codes and FAIL out.
+/// The one place where the tables meet the engine: a graph text and a scenario in, codes and refusals out.
 struct LabRun {
   let codes: Set<AnomalyCode>
   let isFailure: Bool

@@ -64,7 +64,7 @@ enum RpcTable {
     }
   }
 
-  /// `PARTIAL(k)+ORPHAN`, and FAIL where nothing was done. With everything done only the caller is left behind.
+  /// `PARTIAL(k)+ORPHAN`, and refused where nothing was done. With everything done only the caller is left behind.
   private static func leftBehind(_ cell: Cell) -> Expected {
     cell.k == 0 ? .failure : cell.partial + Expected(.orphan)
   }

@@ -7,7 +7,8 @@ private let inFlight = "last effect not yet journaled"
 private let persisted = "start already journaled"
 
 extension Control {
-  fileprivate var heading: String { "`\(word)`" }
+  /// A transaction does not roll back an `effect`, so its cells hold only for writes.
+  fileprivate var heading: String { self == .transactional ? "`\(word)` writes" : "`\(word)`" }
 }
 
 extension Cell {

@@ -52,7 +52,7 @@ import Testing
       .init("crash", "x", Expected(.dup), ["b": true, "c": true]),
     ]
     let rows = try FailureTable(corner: "", entries: entries).markdown().dropFirst(2)
-    #expect(rows == ["| **crash** | OK | FAIL |", "| ↳ b | DUP | – |", "| ↳ a, b | OK | – |"])
+    #expect(rows == ["| **crash** | OK | refused |", "| ↳ b | DUP | – |", "| ↳ a, b | OK | – |"])
   }
 
   @Test func `cells that read the same must have the same outcome`() {

@@ -15,8 +15,8 @@ esac
 program=$build_folder/release/headway
 stamp=$build_folder/headway.stamp
 
-# The example designs and the lessons are embedded in the program.
-readonly inputs=(Package.swift Sources Graphs Tutorials docs/stories)
+# The example designs, the lessons, the stories and the guide of the skill are embedded in the program.
+readonly inputs=(Package.swift Sources Graphs Tutorials docs/stories docs/model.md)
 
 sum_of_inputs() {
   (cd "$root" && find "${inputs[@]}" -type f -exec cksum {} + | LC_ALL=C sort | cksum | sed 's/ .*//')

@@ -13,8 +13,8 @@ import Testing
     instructions = try folder.text(Self.skill + "SKILL.md")
   }
 
-  private func block(_ language: String, number: Int = 1) throws -> String {
-    let rest = try #require(instructions.components(separatedBy: "```\(language)\n").dropFirst(number).first)
+  private func block(_ label: String) throws -> String {
+    let rest = try #require(instructions.components(separatedBy: "```\(label)\n").dropFirst().first)
     return rest.components(separatedBy: "```")[0]
   }
 
@@ -24,8 +24,13 @@ import Testing
     #expect(parts[0].isEmpty && parts[1].hasPrefix("name: headway\ndescription: ") && parts[1].count < 1_024)
   }
 
+  @Test func `the guide has no links into the manual`() {
+    #expect(!instructions.contains("]("))
+    #expect(instructions.contains("`expect` says what must hold."))
+  }
+
   @Test func `the example loads, and fails for the key that it lacks`() throws {
-    _ = try folder.write("FLOW.yaml", block("yaml"))
+    _ = try folder.write("FLOW.yaml", block("yaml checkout.yaml"))
     let lines = try block("sh").replacing("designs/", with: "").replacing("CODE", with: "DUP").split(separator: "\n")
     let runs = try lines.map { line in
       try Program.run(line.prefix { $0 != "#" }.split(separator: " ").dropFirst().map(String.init), in: folder.url)
@@ -35,7 +40,7 @@ import Testing
   }
 
   @Test func `the agent passes, but not if it acts on a rejection`() throws {
-    let agent = try block("yaml", number: 2)
+    let agent = try block("yaml agent.yaml")
     _ = try folder.write("sound.yaml", agent)
     _ = try folder.write(
       "broken.yaml", agent.replacing("rejected: []", with: "rejected: [{effect: refund, key: call_id}]"))

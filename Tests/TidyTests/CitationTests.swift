@@ -45,10 +45,9 @@ import Testing
     return try matches(of: #"(?:(?<![\w/-])|(?<=root/))docs/[\w/-]+\.(?:md|txt|steps)(?:#[\w-]+)?"#, in: file.text)
   }
 
-  /// Markdown's relative links, as paths from the project's root. A golden report is no page, and the skill's
-  /// links hold in the folder that it is installed to.
+  /// Markdown's relative links, as paths from the project's root. A golden report is no page.
   private static func links(in file: ProjectFile) throws -> [String] {
-    guard file.path.hasSuffix(".md"), !["/Golden", "/skill.md"].contains(where: file.path.contains) else { return [] }
+    guard file.path.hasSuffix(".md"), !file.path.contains("/Golden") else { return [] }
     return try matches(of: #"(?<=\]\()[^):\s]+(?=\))"#, in: prose(of: file).joined(separator: "\n")).map { link in
       if link.hasPrefix("#") { return file.path + link }
       var path = file.path.split(separator: "/").dropLast()

@@ -36,6 +36,7 @@ import Testing
   func `a build counts its targets, also while one takes long`(script: String, hasProgram: Bool) throws {
     try bench.write("Package.swift", ProjectFiles.file(at: "Package.swift").text)
     try bench.write("docs/stories/a.md", "")
+    try bench.write("docs/model.md", "")
     if hasProgram { _ = try bench.run("Scripts/headway") }
     let files = try ProjectFiles.all().filter { $0.isSwift && ($0.isSource ? !hasProgram : script == "Scripts/test") }
     let targets = try PackageManifest(build: "quick").targets.map(\.name)

@@ -59,6 +59,8 @@ const unsigned char *const player_script = (const unsigned char[]){
 #embed "Files/player/player.js" suffix(, 0)
 };
 
+// An agent reads the same guide as a person, after its own instructions.
 const unsigned char *const agent_skill = (const unsigned char[]){
-#embed "Files/skill.md" suffix(, 0)
+#embed "Files/skill.md" suffix(, '\n',)
+#embed "../../../docs/model.md" suffix(, 0)
 };

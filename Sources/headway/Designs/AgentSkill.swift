@@ -9,7 +9,12 @@ enum AgentSkill {
 
   /// By their paths below `folder`.
   static var files: [(path: String, text: String)] {
-    [("SKILL.md", String(cString: agent_skill)), ("references/keys.md", referenceHead + Lab.keyReference)]
+    [("SKILL.md", instructions), ("references/keys.md", referenceHead + Lab.keyReference)]
+  }
+
+  /// Only the text of each link stays, since docs/model.md is installed without the rest of the manual.
+  private static var instructions: String {
+    String(cString: agent_skill).replacing(/\[([^\[\]]+)\]\([^)]+\)/) { $0.1 }
   }
 
   private static let referenceHead = """

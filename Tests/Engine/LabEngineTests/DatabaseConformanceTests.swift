@@ -51,7 +51,7 @@ import Testing
     let file = try #require(TextFile.read(Repository.path("Tests/Conformance/\(system)/observed.json")))
     var findings = Findings(checking: Array(file.utf8), file: "observed.json")
     let observed = try #require(YamlDocument.read(&findings)?["experiments"])
-    let manual = try #require(TextFile.read(Repository.path("docs/conformance.md")))
+    let manual = try #require(TextFile.read(Repository.path("docs/rows.md")))
     #expect(Self.experiments.count >= 25)
     for name in Sweep.table(Self.experiments, small: 2) {
       let text = try #require(TextFile.read("\(Self.folder)/\(name).yaml"))

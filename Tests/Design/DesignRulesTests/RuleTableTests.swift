@@ -90,7 +90,8 @@ import Testing
     - if the node is a client or `managed`, or has work that only a fault starts, such as an `undo` or a dead letter.
 
     A finding needs no waiver if [`tolerate`](graph-file.md#expectations) covers every anomaly that it predicts, for \
-    every effect that it is about. An entry with [`under`](pass.md#accepting-a-risk) needs runs to show that. \
+    every effect that it is about. An entry with [`under`](expectations-reference.md#accepting-a-risk) needs \
+    runs to show that. \
     These rules are about structure, and always need one: \
     \(codes { $0.cause == nil }).
     """

@@ -6,8 +6,8 @@ enum EndlessEvents: Rule {
   static let guide = RuleGuide(
     code: "HW406", title: "event loop without an end", grade: .warning,
     what: """
-      Events form a cycle with no exit: each makes its consumer publish the next, and no hop is inside a `choose`, \
-      `else`, `on_error`, `found` or `missing`, or after a `stop`.
+      Events form a cycle with no exit: each makes its consumer publish the next, and no hop is in a branch (such as \
+      `choose`, `is`, `else` or `on_error`), or after a `stop`.
       """,
     why: """
       No call blocks and no error is logged. The topic stores the events, so the loop survives every restart and keeps \

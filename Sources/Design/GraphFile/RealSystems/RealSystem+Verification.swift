@@ -13,7 +13,7 @@ extension RealSystem {
   /// How the entry is known, for its article.
   var provenance: String {
     guard let verifiedAgainst else { return "Taken from documentation and source code. It was not run." }
-    let command = "`Scripts/conformance \(name)` repeats the experiments."
+    let command = "In a clone of Headway, `Scripts/conformance \(name)` repeats the experiments."
     guard isVerifiedOnMock else { return "Verified against \(verifiedAgainst), on one server. \(command)" }
     return """
       Python client verified, on a mock broker: \(verifiedAgainst). Kafka's own broker and the Java client were not \

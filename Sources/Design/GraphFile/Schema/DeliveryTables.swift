@@ -172,7 +172,7 @@ enum DeliveryTables {
         .computed { (node: Node) in node.attemptKeeper == .server ? node.stepTimeout : nil }),
       .init(
         "retry", retryLimit,
-        "Extra attempts after a timeout, a refusal or a failed attempt, but never after `fail`.",
+        "Extra attempts after a timeout, a refusal or a failed attempt, but not after a terminal `fail`.",
         default: "`0`; a durable node: `forever`", details: "A kind of error that a map leaves out gets none.",
         in: .derived(\RetryPolicy.byKind), .derived(\RetryPolicy.retry)),
       .init(

@@ -56,21 +56,21 @@ extension StepTables {
   private static let others: [Variant] = [
     fault(.skew, "A node's clock is ahead.", [by, lasting]),
     fault(
-      .deploy, "The instances of a node restart one after another.", details: "See [deploys](graph-file.md#deploys).",
+      .deploy, "The instances of a node restart one after another.", details: "See [deploys](faults.md#deploys).",
       [
         .init("grace", .duration, "How long each instance has to finish its work.", default: "`30s`"),
         .init("changes", .path, "The step at which the new code of a durable node differs."),
       ]),
     fault(
       .hold, "A work unit at a node or at `CHANNEL/broker` waits until another has overtaken it.",
-      details: "It takes at most one of `before`, `during` and `after`. See [holds](graph-file.md#holds).",
+      details: "It takes at most one of `before`, `during` and `after`. See [holds](faults.md#holds).",
       [
         .init("until", .path, required: true, "The step that overtakes it, or `work` for the next work to arrive."),
         .init("times", .count(1...1_000_000), "How often that has to happen.", default: "`1`"),
       ]),
     fault(
       .redrive, "An operator fixes the consumers of a channel, and sends its dead letters back.",
-      details: "See [redrives](graph-file.md#redrives)."),
+      details: "See [redrives](faults.md#redrives)."),
   ]
 
   private static let points: [Table.Key] = [
@@ -87,5 +87,5 @@ extension StepTables {
     default: "`random`")
   private static let lasting = Table.Key("for", .duration, "How long it lasts.", default: "`10s`")
   private static let by = Table.Key("by", .duration, "By how much.", default: "`1s`")
-  private static let needsPoint = "It needs a [point](graph-file.md#points)."
+  private static let needsPoint = "It needs a [point](faults.md#points)."
 }

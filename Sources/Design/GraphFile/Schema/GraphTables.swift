@@ -19,11 +19,11 @@ enum Tables {
         "logs", .names(.other, log, minimum: 0), "Replicated logs by name.",
         details: "Channels and journals [refer to them](graph-file.md#logs)."),
       .init(
-        "rows", .names(.other, .table(RowTables.declaration), minimum: 0), "Rows with states, which the nodes share.",
-        details: "At most \(DeclaredRow.most). See [rows with states](graph-file.md#rows-with-states)."),
+        "rows", .names(.other, .table(RowTables.declaration), minimum: 0), "Rows with states, and counters.",
+        details: "At most \(DeclaredRow.most). See [rows with states](rows.md#rows-with-states)."),
       .init(
         "database", .word(of: Database.self), "The database that holds the rows.",
-        details: "It decides what an [isolation level](runtime.md#isolation) means, and which one is the default."),
+        details: "It decides what an [isolation level](rows.md#isolation) means, and which one is the default."),
       .init("workflow", .table(workflow), "The business goal."),
       .init("expect", .table(expect), "What must hold."),
       .init("scenarios", .names(.other, .table(scenario), minimum: 0), "Named runs: load, faults, expected outcome."),
@@ -40,12 +40,12 @@ enum Tables {
       .init("budgets", .table(budgets), "Limits on coupling metrics."),
       .init(
         "spans", .table(spans), "How recorded spans map to the design, for `observe`.",
-        details: "See [the `spans` key](observe.md#the-spans-key)."),
+        details: "See [the `spans` key](spans.md#the-spans-key)."),
       .init("allow", .list(.table(waiver)), "Findings that the owners accept, with the reason."),
       .init(
         "from", .mixed(scalar: [.text], list: .list(.text, minimum: 1, maximum: 200), map: nil),
         "The infrastructure files that this design adds to.",
-        details: "The file is then [an overlay](repositories.md#the-overlay), and `nodes` is optional."),
+        details: "The file is then [an overlay](repositories-reference.md#the-overlay), and `nodes` is optional."),
       .init("parameters", .names(.path, .text, minimum: 0), "Values for the parameters and the stage of those files."),
     ])
 
@@ -71,7 +71,7 @@ enum Tables {
         "must_complete", .flag, "Accepted work must finish.", default: "`false`",
         details: """
           A failure reply counts as `LOST`, unless a fault \
-          [outlasts the retries](pass.md#faults-that-outlast-the-retries).
+          [outlasts the retries](faults.md#faults-that-outlast-the-retries).
           """),
     ])
 
@@ -115,7 +115,7 @@ enum Tables {
       .init(
         "rides_out", .mixed(scalar: [.duration], list: nil, map: .names(.other, .duration, minimum: 1)),
         "The longest outage after which accepted work must still get done, without a person.",
-        details: "For all nodes and channels, or by name: `{pay: 1m}`. See [outages](pass.md#riding-out-an-outage).",
+        details: "For all nodes and channels, or by name: `{pay: 1m}`. See [outages](outages.md#riding-out-an-outage).",
         rating: Rating(stricter: "must now ride out", weaker: "no longer has to ride out")),
       .init(
         "never", .list(.scalar([.anomaly, .name(.other)])), "Further anomaly codes, and effects, that must not occur."),
@@ -130,7 +130,7 @@ enum Tables {
       .init(
         "under", .oneOrMore([.word(FaultCondition.allCases.map(\.rawValue))]),
         "Limits it to runs with one of these kinds of fault, a `race` or a `long_outage`.", default: "every run",
-        details: "See [accepting a risk](pass.md#accepting-a-risk).",
+        details: "See [accepting a risk](expectations-reference.md#accepting-a-risk).",
         rating: Rating(stricter: "is no longer allowed to show", weaker: "is now allowed to show")),
       .init("because", .reason, required: true, "Why it is acceptable."),
     ])

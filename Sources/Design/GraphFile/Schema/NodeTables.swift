@@ -68,7 +68,7 @@ extension Tables {
         in: .stored(\Node.concurrency)),
       .init(
         "instances", .count(1...1_000), "Running copies.", default: "`1`",
-        details: "Faults hit [one or all](graph-file.md#instances).", in: .stored(\Node.instances)),
+        details: "Faults hit [one or all](faults.md#instances).", in: .stored(\Node.instances)),
       .init(
         "max_runtime", .scalar([.word(["none"]), .duration]), "The platform kills work that takes longer.",
         default: "`none`; a function: `15m`", in: .stored(\Node.maxRuntime)),
@@ -98,7 +98,7 @@ extension Tables {
       details: "See [waits and signals](graph-file.md#waits-and-signals)."),
     .init(
       "pinned", .flag, "Open durable runs keep the code that they began with.", default: "`false`",
-      details: "See [deploys](graph-file.md#deploys).", in: .stored(\Node.isPinned)),
+      details: "See [deploys](faults.md#deploys).", in: .stored(\Node.isPinned)),
   ]
 
   private static let stream: [Table.Key] = [

@@ -27,7 +27,7 @@ enum RowTables {
         in: .computed { (row: DeclaredRow) in row.name(of: row.initial) }),
       .init(
         "in", .anyName, "The stream job or durable node whose state it is.", default: "the shared database",
-        details: "Only that node uses it. See [where a row lives](graph-file.md#where-a-row-lives).",
+        details: "Only that node uses it. See [where a row lives](rows.md#where-a-row-lives).",
         in: .derived(\DeclaredRow.owner)),
       .init(
         "memory", .flag, "Each instance has its own copy, and loses it in a crash.", default: "`false`",
@@ -35,7 +35,7 @@ enum RowTables {
         in: .computed { (row: DeclaredRow) in row.isInMemory ? true : nil }),
       .init(
         "expires", .duration, "After this long without a write, it is back at `initial`.",
-        details: "A stream job measures it by the append times of its records. See [expiry](graph-file.md#expiry).",
+        details: "A stream job measures it by the append times of its records. See [expiry](rows.md#expiry).",
         in: .derived(\DeclaredRow.expires)),
     ])
 
@@ -43,7 +43,7 @@ enum RowTables {
 
   static let row = Table.Key(
     "row", .anyName, "The field whose value says which row.", default: "of a declared row, its `by`",
-    details: "Unlike `key`, it skips nothing and gives no order. See [rows](graph-file.md#rows).",
+    details: "Unlike `key`, it skips nothing and gives no order. See [rows](rows.md#rows).",
     in: .derived(\Step.row?.field))
 
   static let write: [Table.Key] = [
@@ -103,7 +103,7 @@ enum RowTables {
 
   static let isolation = Table.Key(
     "isolation", .word(of: Isolation.self), "The isolation level, as in PostgreSQL or the stated `database`.",
-    details: "See [isolation](runtime.md#isolation).", in: .derived(\Step.isolation?.rawValue))
+    details: "See [isolation](rows.md#isolation).", in: .derived(\Step.isolation?.rawValue))
 
   // MARK: Expectations
 

@@ -48,7 +48,7 @@ enum StepTables {
     verb(
       .init(
         "scan", .anyName, "Runs steps for each declared row that matches.",
-        details: "See [sweeps](graph-file.md#sweeps)."), RowTables.scan),
+        details: "See [sweeps](rows.md#sweeps)."), RowTables.scan),
     verb(
       .init("effect", .anyName, "An irreversible effect outside, such as an email or a charge."), [key, undo, cancels]),
     verb(
@@ -115,7 +115,7 @@ enum StepTables {
       details: "See [blocks](graph-file.md#blocks)."),
     [
       .init(
-        "retry", DeliveryTables.retryLimit, "Makes the block an activity: an error or a crash repeats it from the top.",
+        "retry", DeliveryTables.retryLimit, "Makes the block an activity: each attempt starts from the top.",
         details: "The number leaves out the first attempt. Its steps do not inherit the node's retries.",
         in: .derived(\RetryPolicy.byKind), .derived(\RetryPolicy.retry)),
       .init(
@@ -131,7 +131,9 @@ enum StepTables {
     verb(
       .init("reply", .text, "Answers the caller, and continues.", details: "Without it, the end replies `ok`.")),
     verb(
-      .init("fail", .text, "A terminal error.", details: "There is no retry. Unless it is caught, compensations run."),
+      .init(
+        "fail", .text, "An error, by default terminal.",
+        details: "Unless it is caught, compensations run. A caller does not retry it, but a channel redelivers."),
       [
         .init(
           "retry", .flag, "With `true`, only this attempt fails, as with an HTTP 500.", default: "`false`",
@@ -174,7 +176,8 @@ enum StepTables {
   private static let key = Table.Key(
     "key", .anyName, "The field that identifies the request, message or effect.",
     default: "of a message, its channel's",
-    details: "The receiver stores it, and [skips a repeat](graph-file.md#keys).", in: .derived(\Step.verb.key))
+    details: "A `write` or `effect` skips a repeat. For other steps, see [keys](graph-file.md#keys).",
+    in: .derived(\Step.verb.key))
 
   private static let by = Table.Key(
     "by", .anyName, "A field that has its own value in each item or turn.",

@@ -59,23 +59,25 @@ import Tracing
 
   /// The outcome of each term's run, and an event that shows what the term is about.
   private static let termRuns: [String: (codes: [AnomalyCode], event: TraceEvent.Verb?)] = [
-    "backlog": ([.overload], nil), "bottleneck": ([.overload], nil), "choreography": ([.parked], .published),
+    "backlog": ([.overload], nil), "bottleneck": ([.overload], nil), "choreography": ([], .published),
     "compensation": ([], .compensating), "core": ([.orphan], .gaveUp), "dead-letter queue": ([.parked], .parked),
     "durable": ([.orphan], .replayed), "excuse": ([], .gaveUp), "fresh_write": ([.dup, .stale], .overwrote),
     "hold": ([.dup, .stale], .held), "idempotent": ([], .deduplicated), "inbox": ([], .deduplicated),
-    "journal": ([.diverge], .journaled), "lease": ([], .leaseExpired), "long outage": ([], .gaveUp),
-    "metastable": ([.overload], nil), "orchestration": ([], .compensating), "outbox": ([], .crashed),
-    "poison": ([.stuck], .poisoned), "progressable work": ([], .wrote), "race": ([.dup, .stale], .overwrote),
+    "journal": ([], .journaled), "lease": ([], .leaseExpired), "fencing": ([], .writeRefused),
+    "metastable": ([.overload], nil), "orchestration": ([], .retrying), "outbox": ([], .crashed),
+    "poison": ([.stuck], .poisoned), "progressable work": ([], .deduplicated), "race": ([.dup, .stale], .overwrote),
     "recovery": ([.parked], .recoveryBegan), "redrive": ([], .redriven), "reliable progress": ([], .deduplicated),
-    "reliable trigger": ([], .leaseExpired), "result": ([], .gaveUp), "rides out": ([], .did),
-    "row": ([], .foundRow), "tolerance": ([.dup], .duplicated), "unlocks": ([.parked, .stuck], .locked),
-    "work unit": ([], .retrying), "zombie": ([], .deduplicated),
+    "reliable trigger": ([], .leaseExpired), "result": ([], .gaveUp), "reliable RPC": ([], .retrying),
+    "row": ([.dup, .stale], .overwrote), "tolerance": ([.dup], .duplicated), "unlocks": ([.parked, .stuck], .locked),
+    "work unit": ([], .retrying), "zombie": ([], .lockExpired), "sweep": ([], .scanned), "transaction": ([], .crashed),
   ]
 
   @Test(arguments: Sweep.table(Article.written(.term).map(\.code), small: 21))
   func aTermsExampleRuns(_ word: String) throws {
     let article = try #require(Article.find(word))
-    guard case .design = article.example else { return #expect(Self.termRuns[word] == nil) }
+    guard case .design(_, let then) = article.example, then != ["check"] else {
+      return #expect(Self.termRuns[word] == nil)
+    }
     let expected = try #require(Self.termRuns[word], "list what the example shows")
     let run = try run(of: article)
     #expect(run.unstruck.isEmpty)
@@ -84,15 +86,56 @@ import Tracing
     if let event = expected.event { #expect(events.contains(event)) }
   }
 
-  @Test(arguments: ["durable", "idempotent", "inbox", "outbox", "reliable trigger"])
-  func `the example of a pattern passes, and fails without the pattern`(_ word: String) throws {
+  private static let patterns = Article.all.filter { $0.designWithoutPattern != nil }.map(\.code)
+
+  @Test func `the patterns show a design without them`() {
+    let expected = [
+      "choreography", "compensation", "dead-letter queue", "durable", "fencing", "idempotent", "inbox", "journal",
+      "lease", "orchestration", "outbox", "progressable work", "redrive", "reliable RPC", "reliable progress",
+      "reliable trigger", "sweep", "tolerance", "transaction",
+    ]
+    #expect(Self.patterns == expected)
+  }
+
+  /// The article's own run must tell the two apart as well, so that the first fails for the reason that it gives.
+  @Test(arguments: Sweep.table(patterns, small: 4))
+  func `a design fails its check without the pattern, and passes with it`(_ word: String) throws {
     let article = try #require(Article.find(word))
-    let without = try #require(article.sections.first { $0.heading == "Without it" }).text
+    let without = try #require(article.designWithoutPattern)
     let with = try #require(article.sections.first { $0.heading == "With it" }).text
     #expect(article.exampleDesign == with)
-    #expect(try !run(of: article, on: without).passed)
-    let options = CheckOptions(run: RunOptions(logs: .ideal), rules: RuleOptions())
-    #expect(Lab.check(Lab.load(Array(with.utf8), file: "try.yaml"), options).verdict(failOn: .error) == .pass)
+    #expect(check(without).verdict(failOn: .error) == .fail)
+    #expect(check(with).verdict(failOn: .warning) == .pass)
+    let broken = try run(of: article, on: without)
+    #expect(!broken.passed && broken.unstruck.isEmpty)
+    #expect(try run(of: article).passed)
+  }
+
+  /// `Scripts/check-protocols` runs each search of its list, and the control without `--weaken`.
+  @Test(arguments: ["ISR", "quorum", "seal"])
+  func `a log fails without the mechanism, and passes with it`(_ word: String) throws {
+    let searches = ArticleText.commands(for: try #require(Article.find(word)))
+    try #require(searches.count == 2)
+    #expect(searches[0].hasPrefix(searches[1] + " --weaken "))
+    let checked = try #require(TextFile.read("\(Repository.root)/Scripts/protocols.txt")).split(separator: "\n")
+    let ending = "| pass | \(searches[0].trimmingPrefix("headway log "))"
+    #expect(checked.contains { $0.contains("| fail ") && $0.hasSuffix(ending) })
+  }
+
+  @Test func `the examples of PASS and of an outage limit get their verdicts`() throws {
+    #expect(check(try #require(Article.find("PASS")?.exampleDesign)).verdict(failOn: .warning) == .pass)
+    let demanding = try #require(Article.find("rides out")?.exampleDesign)
+    #expect(check(demanding).verdict(failOn: .error) == .fail)
+    #expect(check(demanding.replacing("{pay: 2m}", with: "{pay: 20s}")).verdict(failOn: .error) == .pass)
+  }
+
+  @Test func `articles with one example share a page`() throws {
+    let page = String(decoding: ArticleMarkdown.bytes(of: try #require(Article.find("OVERLOAD"))), as: UTF8.self)
+    #expect(page.contains("\n## backlog\n"))
+    #expect(String(decoding: ArticleMarkdown.list(), as: UTF8.self).contains("[backlog](overload.md#backlog)"))
+    let pages = Article.all.filter { [.anomaly, .term].contains($0.kind) && $0.host == nil && !$0.isInGlossary }
+    let examples = pages.grouped { [$0.exampleDesign, ArticleText.commands(for: $0).last] }
+    #expect(examples.filter { $0.count > 1 }.map { $0.map(\.code) } == [])
   }
 
   @Test(arguments: Sweep.table([.product, .engine, .key].flatMap(Article.written).map(\.code), small: 36))
@@ -158,6 +201,10 @@ import Tracing
 
   private struct Unrunnable: Error {
     let why: String
+  }
+
+  private func check(_ design: String) -> GraphReport {
+    Lab.check(Lab.load(Array(design.utf8), file: "try.yaml"), CheckOptions(run: RunOptions(), rules: RuleOptions()))
   }
 
   private func outcome(of article: Article) throws -> (codes: [AnomalyCode], failed: Int, unstruck: [String]) {

@@ -18,7 +18,8 @@ extension Article {
     case .file: read(file_problems_articles)
     case .anomaly: read(anomalies_articles, lead: definitionHeading).map(\.withRules)
     case .law: read(invariants_articles, lead: "The invariant").map(\.withProtocol)
-    case .term: (read(terms_articles, lead: "Meaning") + glossary).map(\.withTitle).sorted { $0.code < $1.code }
+    case .term:
+      (read(terms_articles, lead: "Meaning") + glossary).map(\.withTitle.withVerdicts).sorted { $0.code < $1.code }
     case .product: read(products_articles, lead: "How it behaves").map(\.withDefaults)
     case .engine: read(engines_articles, lead: "How it behaves").map(\.withDefaults)
     case .key: read(keys_articles, lead: "Good to know")
@@ -45,6 +46,13 @@ extension Article {
   private var withTitle: Article {
     var article = self
     article.title = String(sections[0].text.prefix { $0 != "." })
+    return article
+  }
+
+  private var withVerdicts: Article {
+    guard designWithoutPattern != nil else { return self }
+    var article = self
+    article.sections[0].text += "\n`check` fails the first design and passes the second. `--example` writes the second."
     return article
   }
 

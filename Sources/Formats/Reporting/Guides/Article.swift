@@ -53,14 +53,28 @@ public struct Article: Sendable {
   public var kind: Kind
   public var sections: [Section] = []
   public var example = Example.commands([])
+  /// The code of the article whose example this one uses. The two share a page of the manual.
+  var host: String?
   /// If the word that was looked up is also a key of the graph file: a paragraph for each map that has it.
   var keyUses: [String] = []
 }
 
 extension Article {
   /// Those of one kind are in the order in which they are listed.
-  public static let all: [Article] =
-    RuleBook.guides.map { Article($0) } + CouplingPage.cards.map { Article($0) } + Kind.allCases.flatMap(written)
+  public static let all: [Article] = sharingExamples(
+    RuleBook.guides.map { Article($0) } + CouplingPage.cards.map { Article($0) } + Kind.allCases.flatMap(written))
+
+  private static func sharingExamples(_ articles: [Article]) -> [Article] {
+    articles.map { article in
+      guard let code = article.host else { return article }
+      guard let host = articles.first(where: { $0.code == code && $0.host == nil }) else {
+        preconditionFailure("\(article.code) uses the example of \(code), which has none")
+      }
+      var guest = article
+      guest.example = host.example
+      return guest
+    }
+  }
 
   /// All that `find` knows, without synonyms.
   public static var words: [String] { all.flatMap { [$0.code, $0.title] } + Lab.keyNames }
@@ -183,6 +197,9 @@ extension Article {
     // Calls, topics and somebody who waits: something to measure for every metric.
     example = .design(text: RuleBook.guide(to: "HW402")?.passing ?? "", then: ["coupling"])
   }
+
+  /// A pattern shows a design without it, which fails its check. The example is the design with it.
+  var designWithoutPattern: String? { sections.first { $0.heading == "Without it" }?.text }
 
   var isInGlossary: Bool { kind == .term && ArticleText.commands(for: self).isEmpty }
 

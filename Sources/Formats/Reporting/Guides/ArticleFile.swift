@@ -25,6 +25,8 @@ struct ArticleFile {
         design = nil
       } else if line.hasPrefix("## ") {
         heading = String(line.dropFirst(3))
+      } else if line.hasPrefix("Example: ") {
+        articles[last].host = String(line.dropFirst("Example: ".count))
       } else if !line.isEmpty {
         add(paragraph: String(line.hasPrefix("- ") ? line.dropFirst(2) : line))
       }

@@ -4,22 +4,11 @@ import Text
 public enum ArticleMarkdown {
   /// Where a command's output belongs stands `…`, for whoever runs it and fills it in (`Scripts/check-docs`).
   public static func bytes(of article: Article) -> [UInt8] {
-    // A term is its meaning, which begins with the title. Its page leaves keys to docs/keys.md.
-    let isTerm = article.kind == .term
-    let title = isTerm ? article.sections[0].text : article.title + "."
-    var lines = ["# \(article.code)", "", title.capitalizedFirst, ""]
-    for section in isTerm ? Array(article.sections.dropFirst()) : article.sectionsWithKeyUses {
-      lines += ["## \(section.heading)", ""]
-      if section.isVerbatim {
-        lines += ["```\(section.language)", section.text, "```", ""]
-      } else {
-        let rows = section.text.split(separator: "\n").map(String.init)
-        lines += (rows.count > 1 ? rows.map { "- \($0)" } : rows) + [""]
-      }
-    }
+    var lines = prose(of: article, level: "#")
+    lines += Article.all.filter { $0.host == article.code }.flatMap { prose(of: $0.withRemedies, level: "##") }
     guard !ArticleText.commands(for: article).isEmpty else { return Array(lines.joined(separator: "\n").utf8) }
     lines += ["## Try it", ""]
-    let isPrinted = isTerm && article.sections.contains(where: \.isVerbatim)
+    let isPrinted = article.designWithoutPattern != nil
     if case .design(let text, _) = article.example, Article.isReadable(text), !isPrinted {
       lines += ["```yaml", text, "```", ""]
     }
@@ -33,15 +22,33 @@ public enum ArticleMarkdown {
     return Array(lines.joined(separator: "\n").utf8)
   }
 
-  /// Everything that can be looked up; anomalies and terms with an example have a page of their own.
+  private static func prose(of article: Article, level: String) -> [String] {
+    // A term is its meaning, which begins with the title. Its page leaves keys to docs/keys.md.
+    let isTerm = article.kind == .term
+    let lead = isTerm ? article.sections[0].text : article.title + "."
+    var lines = ["\(level) \(article.code)", ""]
+    lines += lead.capitalizedFirst.split(separator: "\n").flatMap { [String($0), ""] }
+    for section in isTerm ? Array(article.sections.dropFirst()) : article.sectionsWithKeyUses {
+      lines += ["\(level)# \(section.heading)", ""]
+      if section.isVerbatim {
+        lines += ["```\(section.language)", section.text, "```", ""]
+      } else {
+        let rows = section.text.split(separator: "\n").map(String.init)
+        lines += (rows.count > 1 ? rows.map { "- \($0)" } : rows) + [""]
+      }
+    }
+    return lines
+  }
+
+  /// Everything that can be looked up. Each example of an anomaly or a term has one page.
   public static func list() -> [UInt8] {
-    var lines = ["# Codes and terms", ""]
+    var lines = ["# Codes and terms", "", "`headway explain WORD` prints the article on each of these.", ""]
     for kind in Article.Kind.allCases {
       let heading = kind.heading.lowercased()
       lines += ["## \(heading.capitalizedFirst)", "", "| | |", "|---|---|"]
       for article in Article.all where article.kind == kind {
         let hasPage = kind == .anomaly || kind == .term && !article.isInGlossary
-        let code = hasPage ? "[\(article.code)](\(fileName(of: article)))" : "`\(article.code)`"
+        let code = hasPage ? "[\(article.code)](\(link(to: article)))" : "`\(article.code)`"
         lines.append("| \(code) | \(article.isInGlossary ? article.sections[0].text : article.title) |")
       }
       lines.append("")
@@ -49,8 +56,9 @@ public enum ArticleMarkdown {
     return Array(lines.joined(separator: "\n").utf8)
   }
 
-  /// `dead-letter-queue.md`
-  static func fileName(of article: Article) -> String {
-    article.code.lowercased().split(separator: " ").joined(separator: "-") + ".md"
+  /// `dead-letter-queue.md`, or `overload.md#backlog` for an article on the page of another.
+  private static func link(to article: Article) -> String {
+    func slug(_ code: String) -> String { code.lowercased().split(separator: " ").joined(separator: "-") }
+    return article.host.map { "\(slug($0)).md#\(slug(article.code))" } ?? slug(article.code) + ".md"
   }
 }

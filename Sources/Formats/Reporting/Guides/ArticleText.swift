@@ -20,6 +20,10 @@ public enum ArticleText {
         for line in section.text.split(separator: "\n") { text.paragraph(String(line), indent: 2) }
       }
     }
+    if article.keyUses.contains(where: { $0.contains("(docs/") }) {
+      text.line()
+      text.line("headway --help says where docs/ is installed.", .muted)
+    }
     guard !commands(for: article).isEmpty else { return text.bytes }
     text.line()
     text.line("TRY IT", .accent)

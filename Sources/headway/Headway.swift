@@ -19,8 +19,13 @@ struct Headway: ParsableCommand {
         headway run shop.yaml --fault '{crash: pay, after: work}'
 
       EXIT CODES:
-        0 every requested check ran and passed         1 something was found    2 could not do the job
-        3 a bound was reached first                   64 wrong usage          130, 143 stopped by a signal
+        0   nothing failed: PASS, KNOWN, or INCOMPLETE for what was not tested, read or deployed
+        1   a problem was found                 2   an error, such as an invalid file
+        3   incomplete, as at a search limit    64  wrong usage    130, 143  stopped by a signal
+
+      MANUAL:
+        Start at docs/README.md. The folders docs, Graphs and Tutorials are in /usr/share/headway
+        (Debian package), in share/headway (archive), or at the top of a clone.
       """,
     version: "headway \(version)",
     groupedSubcommands: groups)

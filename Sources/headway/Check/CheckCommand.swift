@@ -38,7 +38,7 @@ struct CheckCommand: ParsableCommand {
 
       A failing design stops after about 20,000 runs, unless a depth is set or a baseline is written.
 
-      Exit code 0: no failures; 1: failures; 2: a file cannot be checked; 3: the check is incomplete.
+      Exit code 0: no new failures; 1: failures; 2: a file cannot be checked; 3: the check could not finish.
       """)
 
   @Argument(

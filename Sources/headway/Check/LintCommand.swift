@@ -20,7 +20,7 @@ struct LintCommand: ParsableCommand {
       To accept a finding, add a waiver with a reason to the file:
         allow: [{rule: HW103, on: mailer, because: "samples only", until: 2027-01-01}]
 
-      Exit code 0: no findings; 1: findings; 2: a file cannot be checked.
+      Exit code 0: nothing as severe as --fail-on; 1: such a finding; 2: a file cannot be checked.
       """)
 
   @Argument(

@@ -15,7 +15,8 @@ enum CrashReport {
     error: headway \(version) has crashed. This is a bug in Headway, and no verdict on your design.
       command: \((["headway"] + arguments.map(quoted)).joined(separator: " "))
       To see where it crashed, put `gdb -batch -ex run -ex bt --args` before the command.
-      docs/commands.md#crashes says what to put into a report.
+      Report it to whoever gave you this program or its source, with this message, that output and the design.
+      See docs/commands.md#crashes; `headway --help` says where docs/ is installed.
 
     """
   }

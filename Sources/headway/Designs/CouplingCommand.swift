@@ -13,7 +13,7 @@ struct CouplingCommand: ParsableCommand {
         headway coupling checkout.yaml
         headway coupling checkout.yaml --all             the full matrix, and all metrics
         headway coupling call.yaml queue.yaml            what the second design changes
-        headway coupling Graphs/checkout                 four designs side by side
+        headway coupling Graphs/checkout                 its designs side by side
         headway coupling checkout.yaml --format json
 
       It takes each node and channel down in the simulator, and retries each node. There is no pass or fail: exit code \

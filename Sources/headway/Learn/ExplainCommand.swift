@@ -13,7 +13,7 @@ struct ExplainCommand: ParsableCommand {
         headway explain                                everything that can be looked up
         headway explain HW201
         headway explain DUP
-        headway explain as declared                    any word of a report
+        headway explain rides out                      a term of a report
         headway explain undo                           any key of the graph file
         headway explain sqs                            its defaults and surprises
         headway explain HW201 --example try.yaml       writes the failing design to a file

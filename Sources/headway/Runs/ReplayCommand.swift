@@ -16,7 +16,7 @@ struct ReplayCommand: ParsableCommand {
       EXAMPLES:
         headway run checkout.yaml --fault '{crash: pay, after: work}' --save crash.json
         headway replay crash.json
-        headway replay hw1.…                     a run shared as a token (`headway export --to token`)
+        headway replay hw1.…                 a run shared as a token (`headway export --format token`)
 
       A saved run is self-contained. Exit code 0: the run is identical; 1: it differs, and the report says where. If a \
       run saved by another version diverges, it is rebuilt from its faults, and 0 means the same outcome.

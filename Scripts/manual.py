@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Writes the manual, one page a command, from what the program says of itself: nothing here can be out of date.
+"""Writes the man pages, one a command, from what the program says of itself: nothing here can be out of date.
 
 headway --experimental-dump-help | Scripts/manual.py FOLDER VERSION DATE
 """

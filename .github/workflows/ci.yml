@@ -24,7 +24,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
         with:
-          # The linters and the check of the git hooks read earlier commits.
+          # The linters read earlier commits, and the check of the git hooks fetches from this clone.
           fetch-depth: 0
           persist-credentials: false
       - name: Take over the checkout, since git refuses one that another user owns

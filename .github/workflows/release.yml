@@ -19,7 +19,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
         with:
-          # The check of the git hooks installs them from an earlier commit.
+          # The check of the git hooks fetches them from this clone, which must not be shallow.
           fetch-depth: 0
           persist-credentials: false
       - name: Take over the checkout, since git refuses one that another user owns

@@ -74,9 +74,9 @@ struct CellClaim {
       return text.hasPrefix("only") && sent < events.lastIndex { $0.who == receiver } ?? 0
     }
     let reply = try #require(events.lastIndex(where: isReply))
-    let effect = text.firstMatch(of: /(?:done|begun): (\w+)/)?.1 ?? "replies"
+    let effect = text.firstMatch(of: /done: (\w+)/)?.1 ?? "replies"
     let goesOn = events[reply...].contains { $0.who == receiver && $0.what.contains(/^(calls|writes|performs)/) }
-    return events[..<reply].contains { $0.what.contains(effect) } && goesOn == text.hasPrefix("it has begun")
+    return events[..<reply].contains { $0.what.contains(effect) } && goesOn == text.contains("is still working")
   }
 
   private func refusalHolds() throws -> Bool {

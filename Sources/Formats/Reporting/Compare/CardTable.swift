@@ -184,7 +184,7 @@ package struct CardTable: Sendable {
     let words =
       switch answer.meaning {
       case .done: "it is done\(effects)"
-      case .begun: "it has begun\(effects)"
+      case .begun: "\(receiver) is still working" + (effects.isEmpty ? "" : "; done\(effects)")
       case .passedOn: answer.effects.isEmpty ? "only: it is passed on" : "a part is done\(effects)"
       case .stored: "only: it is stored"
       case .inOutbox: "only: it goes to the outbox"

@@ -165,6 +165,7 @@ private func drawNotice(of state: AppState, in area: Rect, into grid: inout Grid
         : "the design's file has changed: \(key) reloads it")
     line.append(words, Style(.warning, bold: true))
   } else if state.focus.isAboutProblems, state.showsStory {
+    guard !state.showsDecision else { return }
     let hints = state.overflowingHints.map(\.hint)
     guard hints.isEmpty else { return KeyBar(hints).draw(into: &grid, in: area, glyphs: state.glyphs) }
     if state.size < .standard {

@@ -50,6 +50,35 @@ import Testing
     #expect(try file() == shop)
   }
 
+  @Test(arguments: [(80, 24), (40, 10)])
+  func `a small screen shows the price before Enter writes the fix`(columns: Int, rows: Int) throws {
+    let webhook = """
+      nodes:
+        stripe: {kind: external, do: [{call: hook, retry: 5}]}
+        hook: {do: [{reply: ok}, {compute: render, takes: 10s}, {effect: licence, key: id}]}
+      expect: {once: [licence]}
+      """
+    try folder.write("shop.yaml", webhook)
+    let lab = try open(columns: columns, rows: rows)
+    try lab.show("Enter try the fix")
+    try lab.show("Enter write it", "Price: you also have to run", "hook-worker.", after: "\r")
+  }
+
+  @Test func `the diff of a fix has the notes that its story has no room for`() throws {
+    let lab = try open(columns: 80, rows: 24)
+    try lab.show("Enter try the fix")
+    try lab.show("with this fix", after: "\r")
+    #expect(!lab.screen.text.contains("Code to write"))
+    try lab.show("Write this to", "Code to write", after: "a")
+  }
+
+  @Test func `a narrow card says how to close it, and hides the story's title`() throws {
+    let lab = try open(columns: 40, rows: 10)
+    try lab.show("Enter try the fix", "Why was")
+    try lab.show("1 2 3 choose", "Esc close", after: "Y2")
+    #expect(!lab.screen.text.contains("Why was"))
+  }
+
   @Test func `a fix that is only looked at leaves nothing behind`() throws {
     let lab = try open()
     try lab.show("Enter try the fix")

@@ -37,7 +37,7 @@ import Testing
   @Test func aFixIsShownWrittenUndoneAndRedone() throws {
     let lab = try open()
     try press("Ge", in: lab, until: "naive.yaml:4")
-    try press("a", in: lab, until: "4 +   pay: {do: [{effect: charge, key:")
+    try press("a", in: lab, until: "  +   pay: {do: [{effect: charge, key:")
     #expect(file == Self.design)
     try press("\r", in: lab, until: "wrote naive.yaml")
     let fixed = file

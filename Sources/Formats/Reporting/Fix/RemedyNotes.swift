@@ -48,9 +48,6 @@ package struct RemedyNotes: Sendable {
   /// All of it, without full stops.
   package var sentences: [String] { priceSentences + practiceLines.map(\.capitalizedFirst) + assumptionSentences }
 
-  /// What a reader must not miss where there is no room for the rest.
-  package var warnings: [String] { behaviorChanges.map { "Price: \($0)" } + assumptionSentences }
-
   package var priceSentences: [String] { price.isEmpty ? [] : ["Price: " + price.joined(separator: "; ")] }
   package var assumptionSentences: [String] { assumptions.map { "This assumes that \($0)" } }
 }

@@ -76,7 +76,7 @@ extension AppState {
     return decide(connection)
   }
 
-  /// Whoever leaves a card that is still growing stops the work on it, or it would open again.
+  /// Leaving an incomplete card cancels its search. Otherwise the next column would reopen it.
   private var commandsOnLeavingCard: [Command] { whatIf.card?.words.card.isComplete == false ? [.letGo] : [] }
 
   private var cardScreen: Rect { Rect(x: 0, y: 0, width: width, height: height) }
@@ -139,8 +139,8 @@ extension AppState {
   }
 
   var cardHints: [KeyBar.Hint] {
-    [("1 2 3", "choose"), ("Enter", "play this cell"), ("arrows", "move"), ("Esc", "close")].map {
-      KeyBar.Hint(key: $0, name: $1)
-    }
+    // A narrow bar drops its last hints, and must keep the way out.
+    let middle = width < 60 ? [("Enter", "play")] : [("Enter", "play this cell"), ("arrows", "move")]
+    return ([("1 2 3", "choose")] + middle + [("Esc", "close")]).map { KeyBar.Hint(key: $0, name: $1) }
   }
 }

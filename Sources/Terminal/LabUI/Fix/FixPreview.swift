@@ -12,6 +12,8 @@ import Stepping
 struct FixPreview: Sendable {
   /// Nil if there is nothing to write.
   fileprivate let edit: DesignEdit?
+  /// Its price, code and assumptions in full, for which the story may have no room.
+  fileprivate let notes: [StyledLine]
   @Boxed fileprivate var session: LabSession
   /// The lab on the edited design. Always one element: a struct cannot contain itself.
   fileprivate var labs: [AppState]
@@ -74,16 +76,16 @@ extension AppState {
       notice = "a fix was found for the run that you have left; \(keys.keyName(of: .open)) on its story shows it"
       return
     }
-    preview(fix.session, telling: fix.course, as: ShownFix(fix, of: self), edit: fix.edit)
+    preview(fix.session, telling: fix.course, as: ShownFix(fix, of: self), fix: fix)
   }
 
   mutating func preview(_ run: DefaultRun) {
     guard problems.selected?.problem?.harmfulDefault?.settings == run.settings, layers.isEmpty else { return }
-    preview(run.session, telling: run.explanation, as: ShownFix(run, of: self), edit: nil)
+    preview(run.session, telling: run.explanation, as: ShownFix(run, of: self), fix: nil)
   }
 
   private mutating func preview(
-    _ session: LabSession, telling story: Explanation?, as shown: ShownFix, edit: DesignEdit?
+    _ session: LabSession, telling story: Explanation?, as shown: ShownFix, fix: TriedFix?
   ) {
     split = nil
     playback.isPlaying = false
@@ -97,7 +99,7 @@ extension AppState {
     lab.focus(on: .story)
     lab.panes.story.show(story.map(DockedExplanation.init))
     lab.refreshDrawing()
-    fixPreview = FixPreview(edit: edit, session: session, labs: [lab])
+    fixPreview = FixPreview(edit: fix?.edit, notes: fix?.noteLines ?? [], session: session, labs: [lab])
     fixTally = nil
   }
 
@@ -128,7 +130,7 @@ extension AppState {
       guard preview.isShown else { return nil }
       fixPreview?.handle(.input(.key(key)))
     } else if action == .open || key == Self.diffKey {
-      if let edit = preview.edit { review(edit) }
+      if let edit = preview.edit { review(edit, notes: preview.notes) }
     } else {
       if ![nil, .redraw, .suspend, .quitKeepingScreen].contains(action) { fixPreview = nil }
       return nil

@@ -43,6 +43,10 @@ public struct TriedFix: Sendable {
     }
     session.go(to: .max)
   }
+
+  var noteLines: [StyledLine] { cautionLines + (notes?.lines ?? []) }
+
+  fileprivate var cautionLines: [StyledLine] { cautions.map { StyledLine($0.filter { $0 != "`" }, Style(.warning)) } }
 }
 
 /// What the screen of the edited design says about its edit.
@@ -85,22 +89,18 @@ struct ShownFix: Sendable {
     let place = edit.patch.hunks.first.map { "Line \($0.line), " } ?? ""
     let words = place + [edit.brief, update].filter { !$0.isEmpty }.joined(separator: "; ")
     let brief = [StyledLine(words, Style(.good, bold: true))]
-    let cautions = fix.cautions.map { StyledLine($0.filter { $0 != "`" }, Style(.warning)) }
     let added = edit.patch.hunks.flatMap(\.added).map {
       StyledLine("+ " + $0.drop { $0 == " " }.filter { !$0.isNewline }, Style(.good))
     }
-    let notes = cautions + (fix.notes?.lines ?? [])
-    let warnings = cautions + (fix.notes?.warningLines ?? [])
-    let priced = cautions + (fix.notes?.linesWithoutPractice ?? [])
+    let priced = fix.cautionLines + (fix.notes?.linesWithoutPractice ?? [])
     let head = before + brief
-    return [head + added + notes, head + notes, head + priced, brief + priced, brief + warnings]
+    return [head + added + fix.noteLines, head + fix.noteLines, head + priced, brief + priced]
   }
 }
 
 extension RemedyNotes {
   var lines: [StyledLine] { sentences.map(Self.line) }
   var linesWithoutPractice: [StyledLine] { (priceSentences + assumptionSentences).map(Self.line) }
-  var warningLines: [StyledLine] { warnings.map(Self.line) }
 
   private static func line(_ sentence: String) -> StyledLine {
     StyledLine(sentence.filter { $0 != "`" } + ".", Style(.warning))

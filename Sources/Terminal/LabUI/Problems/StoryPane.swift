@@ -171,8 +171,10 @@ struct StoryPane {
     }
     let forms = endings.map { $0.flatMap { rows(of: $0) } }
     var ending = forms.first { all.count + $0.count <= area.height } ?? forms.last ?? []
+    // The next Enter writes a fix that is shown, so its price matters more than the story, which scrolls.
+    let share = lab.shownFix == nil ? area.height / 2 : area.height - 1
     // What is still too long runs out of its last row, where the cut shows.
-    while ending.count > max(1, area.height / 2, area.height - all.count), let rest = ending.popLast() {
+    while ending.count > max(1, share, area.height - all.count), let rest = ending.popLast() {
       ending[ending.count - 1].pieces += rest.pieces
     }
     let owners = all.map(\.0)

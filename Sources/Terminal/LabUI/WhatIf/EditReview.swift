@@ -1,10 +1,10 @@
-public import Remedies
+import Remedies
 import Results
 import Screen
 
 extension AppState {
   /// Shows the diff of an edit. It offers to write it.
-  public mutating func review(_ edit: DesignEdit) {
+  mutating func review(_ edit: DesignEdit, notes: [StyledLine] = []) {
     // An edit that was found for the edited design is written together with the pending ones.
     let edit = whatIf.hasEdits ? whatIf.draft?.adopting(edit, "")?.edit ?? edit : edit
     let refusal = !isEditable ? whatIf.missingFile : isFileChanged ? "the file has changed on disk" : nil
@@ -18,18 +18,20 @@ extension AppState {
         Menu.Item(key: .character("y"), label: "copy the edited file", effect: .command(copy), hint: "copy"))
     }
     menu.page.add(rows: Self.diffLines(of: edit))
+    for note in notes { menu.page.add([note]) }
     open(.menu(menu))
   }
 
-  /// The changed lines with a line of context, numbered as in the old file, and added lines as in the new one.
+  /// The changed lines with a line of context, numbered as in the old file. Added lines have no number.
   static func diffLines(of edit: DesignEdit) -> [StyledLine] {
     let old = String(decoding: edit.before ?? [], as: UTF8.self).split(omittingEmptySubsequences: false) {
       $0 == "\n" || $0 == "\r\n" || $0 == "\r"
     }
-    let digits = String(old.count + edit.patch.hunks.reduce(0) { $0 + $1.added.count }).count
-    var (lines, shift, next) = ([StyledLine](), 0, 1)
-    func add(_ number: Int, _ sign: String, _ text: some StringProtocol, _ role: Style.Role) {
-      var line = StyledLine(String(repeating: " ", count: digits - String(number).count) + "\(number) ", Style(.muted))
+    let digits = String(old.count).count
+    var (lines, next) = ([StyledLine](), 1)
+    func add(_ number: Int?, _ sign: String, _ text: some StringProtocol, _ role: Style.Role) {
+      let label = number.map(String.init) ?? ""
+      var line = StyledLine(String(repeating: " ", count: digits - label.count) + "\(label) ", Style(.muted))
       line.append("\(sign) " + String(text).filter { !$0.isNewline }, Style(role))
       lines.append(line)
     }
@@ -41,8 +43,8 @@ extension AppState {
     for hunk in edit.patch.hunks {
       addContext(hunk.line - 1)
       for (offset, text) in hunk.removed.enumerated() { add(hunk.line + offset, "-", text, .bad) }
-      for (offset, text) in hunk.added.enumerated() { add(hunk.line + shift + offset, "+", text, .good) }
-      (shift, next) = (shift + hunk.added.count - hunk.removed.count, hunk.line + hunk.removed.count)
+      for text in hunk.added { add(nil, "+", text, .good) }
+      next = hunk.line + hunk.removed.count
       addContext(next)
     }
     return lines

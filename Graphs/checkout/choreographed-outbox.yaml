@@ -64,5 +64,5 @@ scenarios:
 
 allow:
   - {rule: HW103, because: "parking lets a paid order fall out of the flow in silence; here the lag raises an alarm"}
-  - {rule: HW402, because: "the price of this design: a tracker with a timeout is the piece to add next"}
+  - {rule: HW402, because: "left out to show it; choreographed-saga has a tracker with a timeout"}
   - {rule: HW403, because: "no service subscribes to a failure event; a refusal would need one"}

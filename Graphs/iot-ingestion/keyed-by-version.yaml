@@ -3,7 +3,7 @@ name: keyed-by-version
 summary: Readings keyed by device, written by version. A burst is lag, a restart is a redelivery, and the newest wins.
 horizon: 1h
 channels:
-  readings: {kind: topic, key: device_id, partitions: 3, schema: reading.v1}
+  readings: {kind: topic, key: device_id, partitions: 3, schema: reading.v1, dlq: true, redrive: team-platform}
 nodes:
   device: {kind: client, do: [{publish: readings}]}
   store:
@@ -50,12 +50,9 @@ scenarios:
     effects: {latest: 12}
     outcome: []
   a-reading-that-cannot-be-parsed:
-    summary: The price of redelivery. The poison record blocks its partition, and both later readings wait behind it.
+    summary: The bad reading is parked, and both later ones are written. Its version makes a late redrive harmless.
     load: {count: 3, every: 10s, same: [device_id]}
     faults: [{poison: store/latest}]
-    result: waiting
-    effects: {latest: 0}
-    outcome: [STUCK]
-
-allow:
-  - {rule: HW103, because: "see poisoned-partition for what to do about a record that fails forever"}
+    result: {done: 2, parked: 1}
+    effects: {latest: 2}
+    outcome: [PARKED]

@@ -2,7 +2,7 @@
 name: core-and-event
 summary: Sign-up with a small core and one event. The workflow knows when the account works; new readers are free.
 channels:
-  sign_ups: {kind: topic, key: user_id, schema: signed-up.v1}
+  sign_ups: {kind: topic, key: user_id, schema: signed-up.v1, dlq: true, redrive: team-accounts}
 nodes:
   web: {kind: client, do: [{call: sign_up, timeout: 5s, retry: 4}]}
   sign_up:
@@ -59,11 +59,8 @@ scenarios:
     effects: {billing_row: 1, billing_gone: 1, profile_gone: 1}
     outcome: []
   analytics-cannot-take-this-user:
-    summary: A consumer outside the core is stuck, and its team must fix that. The account works.
+    summary: The event is parked for a consumer outside the core, until it is redriven. The account works.
     faults: [{poison: analytics/analytics_row}]
-    result: waiting
+    result: parked
     effects: {profile_row: 1, billing_row: 1, analytics_row: 0}
-    outcome: [STUCK]
-
-allow:
-  - {rule: HW103, on: sign_ups, because: "one event that a reader cannot take holds up that reader alone"}
+    outcome: [PARKED]

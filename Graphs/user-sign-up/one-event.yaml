@@ -3,7 +3,7 @@ name: one-event
 summary: Sign-up as one event with nine readers. A tenth is free, but no node knows whether the account works.
 horizon: 1h
 channels:
-  sign_ups: {kind: topic, key: user_id, schema: signed-up.v1}
+  sign_ups: {kind: topic, key: user_id, schema: signed-up.v1, dlq: true, redrive: team-accounts}
 nodes:
   web: {kind: client, do: [{call: sign_up, retry: 3}]}
   sign_up:
@@ -39,17 +39,17 @@ scenarios:
     effects: {billing_row: 1}
     outcome: []
   billing-cannot-take-this-user:
-    summary: Web is told "ok". An hour later the account has no billing, and the event is still being redelivered.
+    summary: Web is told "ok". The account has no billing until a person redrives the parked event.
     faults: [{poison: billing/billing_row}]
-    result: waiting
+    result: parked
     effects: {account: 1, billing_row: 0}
-    outcome: [SAGA, STUCK]
+    outcome: [PARKED, SAGA]
   analytics-cannot-take-this-user:
-    summary: An unimportant reader is stuck in the same way. A topic does not know which of its readers matter.
+    summary: The same for an unimportant reader. A topic does not know which of its readers matter.
     faults: [{poison: analytics/analytics_row}]
-    result: waiting
+    result: parked
     effects: {analytics_row: 0}
-    outcome: [STUCK]
+    outcome: [PARKED]
   the-event-arrives-twice:
     summary: All nine readers get the duplicate, and each has a key.
     faults: [{duplicate: sign_ups}]
@@ -62,7 +62,3 @@ scenarios:
     result: done
     effects: {account: 1}
     outcome: [ORPHAN]
-
-allow:
-  - {rule: HW103, because: "parking would let an account stay without billing in silence; here lag raises an alarm"}
-  - {rule: HW403, because: "no service takes the account back when billing refuses it"}

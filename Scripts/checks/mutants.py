@@ -34,6 +34,7 @@ VERSIONED = "the version recognises the same record without a key"
 REASONS = {
     ("bank-transfer/two-phase-commit.yaml", "cancels dropped"): SHOWN_ANYWAY,
     ("bank-transfer/two-phase-commit.yaml", "undo dropped"): SHOWN_ANYWAY,
+    ("checkout/choreographed-saga.yaml", "tx opened"): "the event is redelivered, and the write has a key",
     ("checkout/durable-orchestrator.yaml", "key removed"): SHOWN_UNNAMED,
     ("gift-card/started-by-the-queue.yaml", "key removed"): SHOWN_ANYWAY,
     ("iot-ingestion/keyed-by-version.yaml", "key removed"): VERSIONED,
@@ -50,6 +51,7 @@ REASONS = {
     ("trip-booking/events-that-take-back.yaml", "cancels dropped"): SHOWN_ANYWAY,
     ("trip-booking/events-that-take-back.yaml", "key removed"): SHOWN_ANYWAY,
     ("trip-booking/try-and-undo.yaml", "undo dropped"): SHOWN_ANYWAY,
+    ("user-sign-up/core-and-event.yaml", "cancels dropped"): "no single fault makes an undo overtake its request",
 }
 
 

@@ -24,6 +24,7 @@ IN_ORDER = (
     "with one slot, the undo waits behind the request that it takes back; "
     "overtaking it takes two faults, a delayed request and an outage that uses up its retries"
 )
+BY_DEADLINE = "a failure event only saves time; without it the tracker cancels the order at its deadline"
 # Why no single fault needs a part, by file and part. Each survivor needs an entry, and each entry a survivor.
 REDUNDANT = {
     "bank-transfer/saga-with-hold.yaml": {
@@ -33,6 +34,13 @@ REDUNDANT = {
     "bank-transfer/two-phase-commit.yaml": {
         "cancels of giver.rollback/giver_freed": IN_ORDER,
         "cancels of taker.rollback/taker_freed": IN_ORDER,
+    },
+    "checkout/choreographed-saga.yaml": {
+        "on_error of stock.orders/do": BY_DEADLINE,
+        "on_error of pay.reservations/do": BY_DEADLINE,
+        "on_error of ship.payments/do": BY_DEADLINE,
+        "handler tracker.failures": BY_DEADLINE,
+        "else of tracker.orders/wait": "the event waits out the outage, so the order ships late; only its mail is lost",
     },
     "checkout/durable-orchestrator.yaml": {
         "cancels of stock.release/released": IN_ORDER,
@@ -73,6 +81,10 @@ REDUNDANT = {
     "trip-booking/plan-that-remembers.yaml": {
         "cancels of hotel.cancel/hotel_cancelled": IN_ORDER,
         "cancels of car.cancel/car_cancelled": IN_ORDER,
+    },
+    "user-sign-up/core-and-event.yaml": {
+        "cancels of profile.delete/profile_gone": IN_ORDER,
+        "cancels of billing.close/billing_gone": IN_ORDER,
     },
 }
 
@@ -209,8 +221,9 @@ def step_names(steps: list[Map]) -> Iterator[str]:
     """Repeats in a handler are numbered, as in a fault."""
     seen: Counter[str] = Counter()
     for step in steps:
-        verbs = ("call", "write", "effect", "read", "scan", "wait", "send", "publish")
-        name = next((str(step[verb]) for verb in verbs if verb in step), "tx")
+        verbs = ("call", "write", "effect", "read", "scan", "wait", "send", "publish", "tx", "do")
+        verb = next((verb for verb in verbs if verb in step), "step")
+        name = step[verb] if isinstance(step.get(verb), str) else verb
         seen[name] += 1
         yield name if seen[name] == 1 else f"{name}-{seen[name]}"
 

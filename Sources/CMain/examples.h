@@ -59,6 +59,11 @@
 #embed "../../Graphs/checkout/choreographed-outbox.yaml" suffix(,)
 0}},
 #endif
+#if __has_embed("../../Graphs/checkout/choreographed-saga.yaml")
+{"Graphs/checkout/choreographed-saga.yaml", (const unsigned char[]){
+#embed "../../Graphs/checkout/choreographed-saga.yaml" suffix(,)
+0}},
+#endif
 #if __has_embed("../../Graphs/checkout/durable-orchestrator.yaml")
 {"Graphs/checkout/durable-orchestrator.yaml", (const unsigned char[]){
 #embed "../../Graphs/checkout/durable-orchestrator.yaml" suffix(,)

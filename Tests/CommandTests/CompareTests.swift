@@ -37,6 +37,52 @@ import Testing
     #expect(try Program.run(["compare", "d", "-v"], in: folder.url).output.contains(/(?s)verdict.*\ncalm\n/))
   }
 
+  @Test func `the first table fits a small terminal, and its command opens the sound designs`() throws {
+    let root = URL(fileURLWithPath: Program.root)
+    let terminal = try PseudoTerminal(["compare", "Graphs/checkout"], in: root, columns: 80, rows: 24)
+    #expect(try terminal.waitForExit() == 0)
+    terminal.expect("compared 5 designs", "sync-chain", "KNOWN to fail: charged twice", "3 calls, 1 subscription")
+    #expect(terminal.screen.text.contains(/verdict +PASS +PASS/))
+    let command = try #require(terminal.text.firstMatch(of: /headway (lab \S+ --beside \S+)/)).1
+    let lab = try PseudoTerminal(command.split(separator: " ").map(String.init), in: root, columns: 80, rows: 24)
+    try lab.wait(for: "choreographed-saga")
+    try lab.wait(for: "durable-orchestrator")
+  }
+
+  @Test func `the command leads to the files, and keeps the options of the runs`() throws {
+    let folder = try designs()
+    let other = try folder.write("my shop.yaml", Designs.sound)
+    let arguments = ["compare", "naive.yaml", "sound.yaml", other, "--seed", "7", "--logs", "ideal"]
+    let output = try Program.run(arguments, in: folder.url.appendingPathComponent("designs")).output
+    #expect(output.hasSuffix("\nheadway lab sound.yaml --beside '../my shop.yaml' --seed 7 --logs ideal\n"))
+  }
+
+  @Test func `in the clone that built the program, the command names its script`() throws {
+    let folder = try designs()
+    let arguments = ["compare", "designs/sound.yaml"]
+    try folder.write("Scripts/headway", "")
+    #expect(try Program.run(arguments, in: folder.url).output.hasSuffix("\nheadway lab designs/sound.yaml\n"))
+    try FileManager.default.createSymbolicLink(
+      at: folder.url.appendingPathComponent(".build"),
+      withDestinationURL: Program.executable.deletingLastPathComponent())
+    #expect(try Program.run(arguments, in: folder.url).output.hasSuffix("\nScripts/headway lab designs/sound.yaml\n"))
+  }
+
+  @Test func `coupling counts each pair of nodes once, and no call of a client`() throws {
+    let folder = try Folder()
+    try folder.write(
+      "a.yaml",
+      """
+      nodes:
+        web: {kind: client, do: [{call: shop}]}
+        shop: {do: [{call: pay}, {call: pay}, {publish: orders}]}
+        pay: {do: [{effect: charge, key: id}]}
+        mailer: {trigger: orders, do: [{call: provider}]}
+      """)
+    let output = try Program.run(["compare", "a.yaml", "--logs", "ideal"], in: folder.url).output
+    #expect(output.contains(/coupled by +2 calls, 1 subscription; an answer needs 2 nodes\n/), "\(output)")
+  }
+
   @Test func aCheckThatIsCutShortClaimsNothing() throws {
     let folder = try Folder()
     let design = Program.root + "/Graphs/marketplace/durable-saga.yaml"

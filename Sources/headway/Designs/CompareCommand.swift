@@ -42,7 +42,8 @@ struct CompareCommand: ParsableCommand {
   var edge: String?
 
   @Flag(
-    name: .shortAndLong, help: "Add a run of each design for every scenario; with --edge, the edits and equal rows.")
+    name: .shortAndLong,
+    help: "Show all columns, and a run of each design for every scenario; with --edge, the edits and equal rows.")
   var verbose = false
 
   @Option(
@@ -70,7 +71,12 @@ struct CompareCommand: ParsableCommand {
     line.finish(summary(of: comparison))
     for design in comparison.designs { Notes(isSilent: place.quiet).tell(design) }
     switch format {
-    case .text: try delivery.deliver(ComparisonText.bytes(of: comparison, listsRuns: listsRuns, style: delivery.style))
+    case .text:
+      // No report has an absolute path.
+      let ways = paths.map(\.path).map { $0.hasPrefix("/") ? GraphPaths.relative(GraphPaths.place(of: $0)) : $0 }
+      try delivery.deliver(
+        ComparisonText.bytes(
+          of: comparison, listsRuns: listsRuns, program: ProgramFile.command, paths: ways, style: delivery.style))
     case .json: try delivery.deliver(ComparisonJSON.bytes(of: comparison))
     case .markdown: try delivery.deliver(ComparisonMarkdown.bytes(of: comparison, listsRuns: listsRuns))
     }

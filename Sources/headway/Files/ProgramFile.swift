@@ -9,6 +9,13 @@ enum ProgramFile {
       ?? OperatingSystem.arguments.first.flatMap { find($0, searching: Console.environment("PATH") ?? "") }
   }
 
+  /// What to type to start this program again. In the clone that built it, there may be no `headway` on the `PATH`.
+  static var command: String {
+    let script = "Scripts/headway"
+    guard let build = GraphPaths.real(".build"), path?.hasPrefix(build + "/") == true else { return "headway" }
+    return GraphPaths.exists(script) ? script : "headway"
+  }
+
   /// The file that a shell starts for a command.
   static func find(_ command: String, searching path: String) -> String? {
     if command.contains("/") { return GraphPaths.real(command) }

@@ -9,6 +9,7 @@ package struct DesignProfile: Equatable, Sendable {
   /// Of a check with every single fault, with its outage limits.
   package let report: GraphReport
   package let times: RequestTimes?
+  package let coupling: DesignCoupling
   /// For lookup only.
   package let parts: [OperatedPart: Int]
 
@@ -24,6 +25,7 @@ package struct DesignProfile: Equatable, Sendable {
     var report = Lab.check(loaded, options, regressions: regressions, crew: crew) { _ in pace() }
     report.measureLimits(of: loaded, options.run, pace: pace)
     self.report = report
+    coupling = DesignCoupling(of: graph)
     parts = Dictionary(uniqueKeysWithValues: OperatedPart.allCases.map { ($0, $0.count(in: graph)) })
   }
 }

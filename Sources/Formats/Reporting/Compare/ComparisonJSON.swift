@@ -39,6 +39,11 @@ public enum ComparisonJSON {
     writer.field("finishMs", profile.times?.finish.map(milliseconds))
     if let limits = graph.limits { writer.fields(of: limits, on: graph.file, in: report) }
     writer.incidents(graph.search?.incidents ?? [], on: graph.file, in: report)
+    writer.object("coupling") { writer in
+      writer.field("calls", profile.coupling.calls)
+      writer.field("subscriptions", profile.coupling.subscriptions)
+      writer.field("nodesToAnswer", profile.coupling.nodesToAnswer)
+    }
     writer.object("parts") { writer in
       for part in OperatedPart.allCases { writer.field(part.rawValue, profile.parts[part] ?? 0) }
     }

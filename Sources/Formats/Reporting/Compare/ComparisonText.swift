@@ -7,7 +7,15 @@ import Text
 
 /// A comparison for people: the table of the designs, and a block for each set of faults with a line for each design.
 public enum ComparisonText {
-  public static func bytes(of comparison: Comparison, listsRuns: Bool, style: TextStyle) -> [UInt8] {
+  /// What a terminal of 24 lines has left beside the summary, the method, the command and the prompt.
+  private static let tallestTable = 19
+
+  /// - Parameters:
+  ///   - program: what the reader types to start Headway.
+  ///   - paths: of the designs, in their order. The names in a report need not lead to the files.
+  public static func bytes(
+    of comparison: Comparison, listsRuns: Bool, program: String, paths: [String], style: TextStyle
+  ) -> [UInt8] {
     var text = StyledText(style: style)
     for design in comparison.designs { CheckText.write(diagnosticsOf: design, to: &text) }
     let names = comparison.designs.labels()
@@ -18,8 +26,10 @@ public enum ComparisonText {
     }
     if comparison.designs.contains(where: { !$0.weakened.isEmpty }) { text.line() }
     if let table = comparison.table {
-      table.write(to: &text)
-      if listsRuns { text.line() } else { text.paragraph(method, .muted) }
+      if listsRuns { table.write(to: &text) } else { write(shortened: table, of: comparison, to: &text) }
+      text.paragraph(method, .muted)
+      text.line("\(program) lab \(labArguments(for: comparison, paths: paths))")
+      if listsRuns { text.line() }
     }
     if listsRuns {
       let width = widest(names) + 2
@@ -34,6 +44,30 @@ public enum ComparisonText {
       text.line(ReportText.stopped, .warning)
     }
     return text.bytes
+  }
+
+  /// Where the table is too tall and there is a choice between sound designs, those that fail give up their columns.
+  private static func write(shortened table: FactTable, of comparison: Comparison, to text: inout StyledText) {
+    let failing = comparison.columns { $0 == .fail || $0 == .known }
+    let height = table.lines(width: text.style.width, glyphs: text.style.glyphs).count
+    guard height > tallestTable, !failing.isEmpty, comparison.columns(where: { $0 == .pass }).count > 1 else {
+      return table.write(to: &text)
+    }
+    let width = min(widest(failing.map { table.headings[$0] }), text.style.width / 2) + 2
+    for column in failing {
+      let profile = comparison.profiles[column]
+      text.add(table.headings[column] + "  ", padded: width, .strong)
+      text.hanging("\(profile.verdict.text): \(profile.damage.text)", indent: width, profile.verdict.ink)
+    }
+    text.line()
+    table.keeping(columns: table.headings.indices.filter { !failing.contains($0) }).write(to: &text)
+  }
+
+  /// The lab shows two designs at a time, so those that pass come first.
+  private static func labArguments(for comparison: Comparison, paths: [String]) -> String {
+    let pair = (comparison.columns { $0 == .pass } + comparison.columns { $0 != .pass }).prefix(2).sorted()
+    return pair.map { quotedPath(paths[$0]) }.joined(separator: " --beside ")
+      + (comparison.seed == 1 ? "" : " --seed \(comparison.seed)") + (comparison.logs == .ideal ? " --logs ideal" : "")
   }
 
   private static func write(
@@ -90,7 +124,7 @@ public enum ComparisonText {
     }
   }
 
-  private static let method = "From runs with one crash, outage or bad message each. Why: headway lab FILE"
+  private static let method = "From runs with one crash, outage or bad message each. Open in the lab:"
 
   static let noTotals = "There are no totals, since no fault struck in every design."
 
@@ -122,6 +156,10 @@ func words(of outcome: [AnomalyCode]) -> String {
 }
 
 extension Comparison {
+  fileprivate func columns(where isWanted: (VerdictWord) -> Bool) -> [Int] {
+    profiles.indices.filter { isWanted(profiles[$0].report.verdictWord) }
+  }
+
   /// Those whose faults have struck in every design.
   fileprivate var sharedRows: [ComparisonRow] {
     rows.filter { $0.cells.count { $0.run?.unstruck.isEmpty == true } == designs.count }

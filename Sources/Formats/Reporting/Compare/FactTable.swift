@@ -59,6 +59,11 @@ package struct FactTable: Equatable, Sendable {
     self.rows = rows
   }
 
+  func keeping(columns: [Int]) -> FactTable {
+    FactTable(
+      headings: columns.map { headings[$0] }, rows: rows.map { row in Row(row.label, columns.map { row.cells[$0] }) })
+  }
+
   /// The columns in groups that fit side by side.
   package func bands(width: Int) -> [Range<Int>] {
     let most = max(1, (width - Self.narrowestLabel) / (Self.narrowestColumn + Self.gap))

@@ -7,13 +7,13 @@ import Results
 import Text
 
 extension Comparison {
-  /// The table with a column for each design (docs/compare.md#which-design); nil without profiles.
+  /// The table with a column for each design (docs/compare-reference.md#the-table-of-designs); nil without profiles.
   var table: FactTable? {
     guard !profiles.isEmpty else { return nil }
     var questions: [(String, (DesignProfile) -> FactTable.Cell)] = [
       ("verdict", \.verdict), ("can go wrong", \.damage), ("answers in", \.answer), ("finishes in", \.finish),
       ("refuses work", \.refusal), ("work ends unfinished", \.harm), ("people must", \.tasks),
-      ("you operate", { profile in OperatedPart.cell { profile.parts[$0] ?? 0 } }),
+      ("coupled by", \.ties), ("you operate", { profile in OperatedPart.cell { profile.parts[$0] ?? 0 } }),
     ]
     if profiles.contains(where: { $0.loadTest != nil }) { questions.insert(("under load", \.load), at: 4) }
     return FactTable(
@@ -22,16 +22,16 @@ extension Comparison {
 }
 
 extension DesignProfile {
-  fileprivate typealias Cell = FactTable.Cell
+  typealias Cell = FactTable.Cell
 
   private var incidents: [Incident] { report.search?.incidents ?? [] }
 
-  fileprivate var verdict: Cell {
+  var verdict: Cell {
     let word = report.verdictWord
     return Cell(word == .known ? "KNOWN to fail" : word.rawValue, word.ink)
   }
 
-  fileprivate var damage: Cell {
+  var damage: Cell {
     let problems = report.problemPhrases()
     // Beside failures, only what the file tolerates on purpose is worth the space.
     let listed = incidents.filter { problems.isEmpty || $0.because != nil }
@@ -88,6 +88,12 @@ extension DesignProfile {
     }
     let longest = limits.all.filter { $0.bound == .maxOutage || $0.bound == .steps }.map(\.length).min()
     return Cell(longest.map { "in no outage up to \($0.roundedDown)" } ?? "in no outage tried")
+  }
+
+  fileprivate var ties: Cell {
+    let edges = [(coupling.calls, "call"), (coupling.subscriptions, "subscription")].filter { $0.0 > 0 }
+    let words = edges.isEmpty ? "no inner edge" : edges.map { counted($0, $1) }.joined(separator: ", ")
+    return Cell(words + (coupling.nodesToAnswer > 1 ? "; an answer needs \(coupling.nodesToAnswer) nodes" : ""))
   }
 
   fileprivate var tasks: Cell {

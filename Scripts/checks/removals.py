@@ -24,7 +24,7 @@ IN_ORDER = (
     "with one slot, the undo waits behind the request that it takes back; "
     "overtaking it takes two faults, a delayed request and an outage that uses up its retries"
 )
-BY_DEADLINE = "a failure event only saves time; without it the tracker cancels the order at its deadline"
+BY_DEADLINE = "without the failure event, the tracker still cancels the order at its deadline"
 # Why no single fault needs a part, by file and part. Each survivor needs an entry, and each entry a survivor.
 REDUNDANT = {
     "bank-transfer/saga-with-hold.yaml": {

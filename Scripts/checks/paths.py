@@ -23,6 +23,7 @@ PATH = re.compile(r"(?<![\w/.-])(?:docs|Graphs|Tutorials)/[\w./#-]*\w")
 KEY_LINK = re.compile(r"\]\(([a-z-]+\.md(?:#[\w-]+)?)\)")
 # The articles on products cite the documentation in other projects' repositories.
 SOURCES = re.compile(r"^## Sources\n.*?(?=^#)", re.M | re.S)
+SWIFT_RUNTIME_PAGES = {"docs/Backtracing.rst"}
 
 
 @functools.cache
@@ -38,13 +39,11 @@ def resolves(page: Path, link: str) -> bool:
 
 
 def named_paths(program: Path) -> set[str]:
-    strings = (
-        SOURCES.sub("", string.decode(errors="replace"))
-        for string in re.findall(rb"[^\0]{8,}", program.read_bytes())
-        if re.search(rb"s/|\.md", string)
-    )
-    text = "\n".join(strings)
-    return {*PATH.findall(text), *(f"docs/{link}" for link in KEY_LINK.findall(text))}
+    content = program.read_bytes()
+    marks = (match.start() for mark in (b"s/", rb"\.md") for match in re.finditer(mark, content))
+    strings = {content[content.rfind(b"\0", 0, mark) + 1 : content.find(b"\0", mark)] for mark in marks}
+    text = "\n".join(SOURCES.sub("", string.decode(errors="replace")) for string in strings)
+    return {*PATH.findall(text), *(f"docs/{link}" for link in KEY_LINK.findall(text))} - SWIFT_RUNTIME_PAGES
 
 
 def broken_links(folder: Path, pages: list[Path]) -> Iterator[str]:

@@ -84,7 +84,7 @@ import Tracing
         ("0.5.0", "config show", 0, "boundaries = [\"F8\"]"),
         ("0.5.0", "config show", 0, "focus_story = [\"Z\"]"),
         ("0.5.0", "learn charge-twice --plain", 0, "on drop"),
-        ("0.5.0", "learn take-the-log-apart --plain", 0, "Step 3 of 8 Way C"),
+        ("0.5.0", "learn take-the-log-apart --plain", 0, "Step 3 of 6 Way C"),
       ], small: 1))
   func aCommandOpensWhatOneReleaseHas(release: String, command: String, status: Int, expected: String) throws {
     try StoredFiles(release).expect(command, status, expected)

@@ -6,112 +6,33 @@ needs: [roles-taken-apart, two-planes, order-here-data-there]
 steps:
   - say: |
       In Raft, the same servers order, store, decide and recover. Way A of six
-      gives these roles to different machines, so each can fail and grow alone.
-    task: Compare the two logs.
+      gives these roles to different machines: in Multi-Paxos, a compute orders
+      and safekeepers store. After one second, each log loses its leader.
+    task: Guess, then play both runs to their end (<playPause>).
     log: {protocol: raft}
     beside: multipaxos
-    view: anatomy
-    ask: Who orders in Multi-Paxos, and stores nothing?
+    begin: [run lose-leader]
+    view: log
+    guess: true
+    goal: struck(crash) and ended
+    ask_first: true
+    ask: Which new leader starts without a copy of the log?
     choices:
-      - {right: "the computes"}
-      - {wrong: "the safekeepers", because: "They store the entries, and vote."}
+      - {wrong: "Raft's", because: "It was a follower, and has stored the entries all along."}
+      - {right: "that of Multi-Paxos"}
+      - {wrong: neither, because: "Compute 2 has to recover the log from the safekeepers."}
     hints:
-      - <nextView> switches between the anatomy and the lanes.
-      - Compare the row `orders` of both logs.
-      - In Multi-Paxos, the computes order and the safekeepers store.
+      - Ask which machines have a disk.
+      - Watch what compute 2 does before it takes an append.
+      - Press <tip>. <nextView> shows which machine has which job.
+    solution: [go end]
     done: >-
-      A compute has no disk, so a new one needs no copy of the log. The price is more machines, and something that
-      starts it.
+      A compute has no disk, so a new one recovers the log from the safekeepers. The price is more machines, and
+      something that starts it. Here the lab does, after two seconds. <nextView> shows the roles of both logs.
   - say: |
-      Way B separates control from data. The replicas no longer vote, so a small
-      ISR is enough to commit.
-    task: Compare the two logs.
-    log: {protocol: raft}
-    beside: kafka
-    view: anatomy
-    ask: Who decides which broker leads?
-    choices:
-      - {wrong: "the brokers", because: "That is Raft's way. Kafka's brokers hold no election."}
-      - {right: "the controller"}
-    hints:
-      - <nextView> switches between the anatomy and the lanes.
-      - Compare the row `decides` of both logs.
-      - For Kafka, that row names the controller.
-    done: >-
-      Appends go on while the controller is down. A later step shows the price.
-  - say: |
-      Way C cuts the log into a chain of segments. After a failure, the last one
-      is closed, and a new one begins.
-    task: Compare the two logs.
-    log: {protocol: bookkeeper}
-    beside: virtual_log
-    view: anatomy
-    ask: Who decides which segment comes next?
-    choices:
-      - {wrong: "whoever orders", because: "It proposes one, but two may do that at once."}
-      - {right: "a metadata store"}
-    hints:
-      - <nextView> switches between the anatomy and the lanes.
-      - Compare the row `decides` of both logs.
-      - It names the metadata store for BookKeeper, and the MetaStore for the virtual log.
-    done: >-
-      These two have the same anatomy: a ledger is a loglet, and a fence is a seal. Only the chain needs
-      consensus.
-  - say: |
-      Way D separates data from order. Entries go to an object store first, and
-      are ordered by pointers to them.
-    task: Compare the two logs.
-    log: {protocol: kafka}
-    beside: object_log
-    view: anatomy
-    ask: In the object log, does an entry pass through the machine that orders it?
-    choices:
-      - {wrong: "yes", because: "The metadata service gets only a pointer."}
-      - {right: "no"}
-    hints:
-      - <nextView> switches between the anatomy and the lanes.
-      - Compare the row `orderer` of both logs.
-      - For the object log, it says `never sees the entry`.
-    done: >-
-      The orderer carries no data, and the store makes the copies. The price is a wait for each batch, and a
-      second write.
-  - say: |
-      Way E separates ordering from I/O. A sequencer only hands out positions, and
-      each app server writes the copies itself.
-    task: Compare the two logs.
-    log: {protocol: raft}
-    beside: sequenced_log
-    view: anatomy
-    ask: What does that do to one append?
-    choices:
-      - {right: "it takes more round trips"}
-      - {wrong: "it takes fewer round trips", because: "It needs a position first, and then one server after another."}
-    hints:
-      - <nextView> switches between the anatomy and the lanes.
-      - Compare the row `append` under `Costs`.
-      - Raft takes one round trip, and the sequenced log four.
-    done: >-
-      Each append is slower, but the sequencer carries no entries. A writer that dies with its position leaves a
-      hole.
-  - say: |
-      Way F takes the owner away. In the object log, no broker leads: any of them
-      takes any append.
-    task: Compare the two logs.
-    log: {protocol: kafka}
-    beside: object_log
-    view: anatomy
-    ask: Who recovers in the object log when a broker crashes?
-    choices:
-      - {wrong: "a controller", because: "There is no leader to elect."}
-      - {right: "any other broker"}
-    hints:
-      - <nextView> switches between the anatomy and the lanes.
-      - Compare the row `recovers` of both logs.
-      - For the object log, that row names the brokers.
-    done: >-
-      There is no leader to elect. But every append needs the metadata service.
-  - say: Back to Raft and Kafka. After one second, each loses its leader for good.
-    task: Guess, then play both runs (<playPause>), or go to their end (<tip>).
+      Way B separates control from data. Kafka's brokers do not vote: a controller
+      decides who leads. After one second, each log loses its leader.
+    task: Guess, then play both runs to their end (<playPause>).
     log: {protocol: raft}
     beside: kafka
     begin: [run lose-leader]
@@ -132,8 +53,81 @@ steps:
     done: >-
       Raft waits for one election timeout, and Kafka for the controller's session timeout. Both are settings, so the
       times are no benchmark.
-  - say: After one second, each log loses the broker that its client writes to.
-    task: Guess, then play both runs (<playPause>), or go to their end (<tip>).
+  - say: |
+      Way C cuts the log into a chain of segments: ledgers in BookKeeper, loglets
+      in the virtual log. After one second, each loses the machine that orders.
+    task: Guess, then play both runs to their end (<playPause>).
+    log: {protocol: bookkeeper}
+    beside: virtual_log
+    begin: [run lose-leader]
+    view: log
+    guess: true
+    goal: struck(crash) and ended
+    ask_first: true
+    ask: Where does the next entry go?
+    choices:
+      - {wrong: "into the same segment", because: "Both close it first, so that the old leader cannot add to it."}
+      - {right: "into a new segment"}
+    hints:
+      - The old leader might only be slow, and still write.
+      - Watch what happens to ledger 1 and loglet 1.
+      - Press <tip>. <nextView> shows which machine has which job.
+    solution: [go end]
+    done: >-
+      BookKeeper fences ledger 1, and the virtual log seals loglet 1. A metadata store then adds the next segment.
+      Only that chain needs consensus.
+  - say: |
+      Way D separates data from order. In the object log, an object store keeps
+      the entries, and a metadata service orders them. Follow the entry `[a]`.
+    task: Guess, then play both runs to their end (<playPause>).
+    log: {protocol: kafka}
+    beside: object_log
+    begin: [run lose-leader]
+    view: log
+    guess: true
+    goal: struck(crash) and ended
+    ask_first: true
+    ask: Which log has the entry on disk before it has a position?
+    choices:
+      - {wrong: Kafka, because: "Its leader gives the entry a position as it appends it."}
+      - {right: the object log}
+    hints:
+      - The metadata service orders only pointers.
+      - Watch whether the broker turns to the store or to the service first.
+      - Press <tip>. <nextView> shows which machine has which job.
+    solution: [go end]
+    done: >-
+      The broker uploads the entry, and then has a pointer to it ordered. So the orderer carries no data. The price
+      is a wait for each batch, and a second write.
+  - say: |
+      Way E separates ordering from I/O. A sequencer only hands out positions, and
+      app servers write the copies. After one second, Raft loses its leader, and
+      the sequenced log its sequencer.
+    task: Guess, then play both runs to their end (<playPause>).
+    log: {protocol: raft}
+    beside: sequenced_log
+    begin: [run lose-leader]
+    view: log
+    guess: true
+    goal: struck(crash) and ended
+    ask_first: true
+    ask: Who knows the position at which the next sequencer must start?
+    choices:
+      - {right: the storage servers}
+      - {wrong: the spare sequencer, because: "It has no copy of the counter, and is told where to start."}
+      - {wrong: nobody, because: "Each storage server reports its last position when it is sealed."}
+    hints:
+      - The sequencer kept its counter only in memory.
+      - Watch whom the app server asks once it has waited too long.
+      - Press <tip>. <nextView> shows which machine has which job.
+    solution: [go end]
+    done: >-
+      An app server seals the storage servers, and each reports its last position. So the sequencer needs neither
+      entries nor a disk. The price is four round trips for an append, where Raft takes one.
+  - say: |
+      Way F takes the owner away. In the object log, no broker leads. After one
+      second, each log loses the broker that its client writes to.
+    task: Guess, then play both runs to their end (<playPause>).
     log: {protocol: kafka}
     beside: object_log
     begin: [run lose-leader]
@@ -150,7 +144,9 @@ steps:
       - In the object log, the client only has to try another broker.
       - Press <tip>, and read when writes resume in each log.
     solution: [go end]
-    done: A log without an owner needs no election. Its client goes on with another broker.
+    done: >-
+      A log without an owner needs no election: its client goes on with another broker. But every append needs the
+      metadata service.
 aha: Ask of any log who orders, who stores, who decides and who recovers. Its costs follow from that.
 read:
   - {explain: disaggregation}

@@ -4,9 +4,11 @@ import LogBench
 import LogStories
 import Primitives
 import ProgressGraph
+import Reporting
 import Stepping
+import Tracing
 
-/// The anatomy and the responsibility boundaries as lines of text, for a lesson without a screen.
+/// The anatomy, the responsibility boundaries and the runs of two logs as text, for a lesson without a screen.
 extension LessonPlay {
   /// Of the learner's design or log, and of the one that the step puts beside it.
   public func lines(for view: View, in practice: Practice) -> [String] {
@@ -17,6 +19,24 @@ extension LessonPlay {
     return [practice, other.flatMap { Practice($0) }].compactMap(\.self).flatMap {
       view == .anatomy ? $0.anatomy : $0.boundaries
     }
+  }
+
+  /// What the log beside the learner's does under the same fault, and how both fare. Empty until the run has ended.
+  public func comparison(in practice: Practice) -> [String] {
+    let own = practice.session
+    guard practice.isOnLog, own.moment.step == own.history.tip,
+      let kind = step.beside.flatMap(BenchKind.init(spelled:)),
+      var other = BenchRecipe(timed: kind).loaded.flatMap({ Practice($0, practice.options) })?.session
+    else { return [] }
+    do { try other.mirror(own) } catch { return ["\(kind.rawValue) is not run, because \(error.message)"] }
+    let outcomes = [own, other].map { session in
+      let outage = session.history.logStory.outages.first
+      let writes = outage.map { $0.end.map { "resume after \($0.after.rough)" } ?? "do not resume by themselves" }
+      return "\(session.moment.logs[0].runs): writes \(writes ?? "go on")"
+    }
+    return ["The same in \(kind.rawValue):"]
+      + other.history.logStory.moments.map { "  s\($0.step) \($0.event.sentence)" }
+      + outcomes
   }
 }
 

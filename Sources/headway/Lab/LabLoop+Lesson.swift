@@ -33,6 +33,8 @@ extension LabLoop {
   /// Asks what the last action means to the lesson.
   func lookAfterLesson() {
     guard ending == nil, var room, room.play.stage == .open || room.play.step.challenge?.unit == .faults else { return }
+    // Reaching the goal stops the playback.
+    guard !state.awaitsSecondLog else { return }
     var practice = editedPractice() ?? room.practice
     practice.selection = state.selection
     for view in state.lesson?.opened ?? [] { practice.open(view) }

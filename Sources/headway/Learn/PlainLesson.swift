@@ -14,7 +14,7 @@ import Tracing
 
 /// A lesson as a conversation in lines: for screen readers, for pipes, and for terminals that cannot draw.
 ///
-/// The learner types moves (`docs/lessons.md`) and reads what happened. A move is what the lesson's author would write.
+/// The learner types moves (`docs/writing-lessons.md#moves`) and reads what happened. A move is what the lesson's author would write.
 struct PlainLesson {
   /// What can be typed beside moves.
   private enum Word: String, CaseIterable {
@@ -100,7 +100,7 @@ struct PlainLesson {
     .focusTime: "branch", .focusLog: "show log", .focusEvents: "show events", .focusLanes: "show lanes",
     .focusProperties: "show properties", .focusProgress: "show progress", .whatIf: "edit",
     .boundaries: "show boundaries", .decide: "decide",
-    .nextView: "show anatomy",
+    .nextView: "show anatomy", .playPause: "go end",
   ]
 
   // MARK: Moves
@@ -253,6 +253,7 @@ struct PlainLesson {
       for moment in history.logStory.moments where moment.step > before.step && moment.step <= step {
         say("  s\(moment.step) \(moment.event.sentence)")
       }
+      play.comparison(in: room.practice).forEach(say)
     } else if session.point.branch == before.branch, step > before.step {
       let passed = history.events.filter { $0.step > before.step && $0.step <= step }
       let most = 12

@@ -34,6 +34,17 @@ import Testing
       ])
   }
 
+  /// Raft's run ends before the second compute of Multi-Paxos starts.
+  @Test func `a guess about two logs is judged when both have played`() throws {
+    let folder = try Folder()
+    let terminal = try PseudoTerminal(
+      ["learn", "25"], in: folder.url, columns: 160, rows: 48, environment: ["XDG_STATE_HOME": folder.url.path])
+    try terminal.wait(for: "Guess first")
+    terminal.type("2}}}}} ")
+    try terminal.wait(for: "You guessed right")
+    try terminal.wait(for: "Compute 2 acknowledges")
+  }
+
   @Test func workThatMayBeRepeated() throws {
     try play(
       "04-progressable-work",

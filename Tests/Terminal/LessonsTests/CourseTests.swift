@@ -126,15 +126,24 @@ import Tracing
     }
   }
 
-  /// Method: release 0.5.0 had only the six steps without a goal, several of which have one fingerprint.
-  @Test func `a learner keeps the place among the ways to take a log apart`() throws {
-    let lesson = try Self.lesson("25-take-the-log-apart")
-    for (old, new) in lesson.steps.indices.filter({ lesson.steps[$0].goal == nil }).enumerated() {
-      var record = LessonPlay(lesson, position: new, start: LabPoint(branch: 0, step: 0)).record(after: nil)
-      record.contentHash = 1
-      record.position = old
-      record.steps = 6
-      #expect(LessonPlay(lesson, record)?.position == new)
-    }
+  @Test(arguments: [
+    (1, "Compute 2 starts with no log"), (2, "kafka: writes resume after 9"), (3, "in loglet 2"),
+    (4, "its pointer to the object"), (5, "the last that any sealed server has"), (6, "B2 acknowledges"),
+  ])
+  func `the second log of a comparison runs, and shows the answer`(step: Int, evidence: String) throws {
+    var (play, practice) = try play("25-take-the-log-apart", step: step)
+    #expect(play.takesGuess && play.comparison(in: practice).isEmpty)
+    try play.solve(in: &practice)
+    #expect(play.comparison(in: practice).contains { $0.contains(evidence) })
+  }
+
+  /// Method: release 0.5.0 had the same six steps without goals, so none of its fingerprints is left.
+  @Test(arguments: 0..<6) func `a learner keeps the place among the ways to take a log apart`(position: Int) throws {
+    var record = LessonRecord(
+      id: "take-the-log-apart", contentHash: 1, position: position, steps: 6, stage: .asked, hints: 0,
+      start: LabPoint(branch: 0, step: 0), isDone: false)
+    (record.designHash, record.goalHash) = (0, 1)
+    let play = try #require(LessonPlay(try Self.lesson("25-take-the-log-apart"), record))
+    #expect(play.position == position && play.takesGuess)
   }
 }

@@ -11,8 +11,11 @@ extension LabSession {
   /// The machine that orders when the run starts; nil in a design. The object log has no leader, and loses a broker.
   private var firstLeader: FaultTarget? {
     guard graph.logAlone != nil else { return nil }
-    let machines = moment(at: LabPoint(branch: 0, step: 0)).logs[0].machines
     let isLeaderless = deployment.placements[0].runs == .objectLog
+    // The sequencer of a virtual log takes its role with the first append.
+    let machines = (0...min(1, history.branches[0].tip)).flatMap {
+      moment(at: LabPoint(branch: 0, step: $0)).logs[0].machines
+    }
     return machines.first { isLeaderless ? $0.requests.contains(where: \.isAppend) : $0.isOrderer }?.target
   }
 

@@ -139,6 +139,9 @@ extension AppState {
   /// True while the learner is guessing: the timeline and the charts then end at the current step.
   var hidesFuture: Bool { lesson.map { $0.play.step.isGuess && $0.play.stage != .done } ?? false }
 
+  /// True if the first of two logs is at its end, and the second still has something to show.
+  public var awaitsSecondLog: Bool { graph.logAlone != nil && moment.step == history.tip && split?.isOver == false }
+
   public var isInChallenge: Bool { lesson?.play.step.challenge != nil }
 
   /// True if what the lesson shows would be cut beside its panel.

@@ -176,8 +176,9 @@ let layers: [[Module]] = [
     cold(
       "Terminal/Lessons",
       """
-      Checking CouplingAnalysis CouplingRuns DesignRules Documents GraphFile LabEngine LogBench LogPictures LogStories
-      Primitives ProgressGraph Reporting Results SessionText Stepping Text Tracing
+      Checking CouplingAnalysis CouplingRuns DesignRules Documents GraphFile GraphNodes LabEngine LogBench LogPictures
+      LogStories MachineContract Primitives ProgressGraph Remedies Reporting Results Searching SessionText Stepping Text
+      Tracing
       """),
     warm(
       "Terminal/LabGraph",

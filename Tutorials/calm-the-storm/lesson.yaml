@@ -6,7 +6,8 @@ design: calm-the-storm.yaml
 steps:
   - say: |
       `stock` serves ten requests a second, and gets six. After it paused for five
-      seconds, the site stayed down. There is no money for more machines.
+      seconds, the site stayed down. There is no money for more machines, and
+      customers need the result, so `shop` must still call `stock`.
       <nextView> leads from the charts to the map.
     task: Recover from the pause, and still survive one lost message.
     challenge: {counts: edits, par: 1, budget: 4}

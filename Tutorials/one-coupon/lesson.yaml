@@ -7,7 +7,8 @@ steps:
   - say: |
       A coupon is worth one credit. The code checks whether it is used, marks it,
       and adds the credit. People who click twice get two credits, and others got
-      none. The credits table has no column for a key.
+      none. The credits table has no column for a key, and `shop` must go on
+      serving several customers at once.
     task: One credit for each coupon, in any order and with any single fault.
     challenge: {counts: edits, par: 2, budget: 6, without: [key]}
     hints:

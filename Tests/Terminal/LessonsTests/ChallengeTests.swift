@@ -1,6 +1,7 @@
-import Documents
+import Foundation
 import GraphFile
 import LabEngine
+import LabTesting
 import Primitives
 import ProgressGraph
 import Results
@@ -18,6 +19,10 @@ import Testing
       try #require(text.contains(edits[position]))
       text.replace(edits[position], with: edits[position + 1], maxReplacements: 1)
     }
+    return try verdict(of: lesson, on: text)
+  }
+
+  private func verdict(of lesson: Lesson, on text: String) throws -> ChallengeVerdict? {
     let design = Lab.load(Array(text.utf8), file: "mine.yaml")
     try #require(design.graph != nil, "\(design.diagnostics)")
     return ChallengeJudge(lesson)?.verdict(on: design, crew: OneByOne()) { .goOn }
@@ -25,90 +30,62 @@ import Testing
 
   private static let keyed = ["{effect: charge}", "{effect: charge, key: order_id}"]
 
+  private static let attempts = Array(
+    (TextFile.read(Repository.path("Tests/Fixtures/challenge-attempts.txt")) ?? "").components(separatedBy: "\n\n")
+      .dropFirst())
+
+  @Test(arguments: attempts) func `any solution counts, and no cheat`(attempt: String) throws {
+    let lines = attempt.split(separator: "\n").map(String.init)
+    let path = lines[0].prefix { $0 != ":" }.components(separatedBy: "/")
+    let lesson = try CourseTests.lesson(path[0])
+    var text = String(decoding: try #require(lesson.design(named: path[path.count - 1] + ".yaml")).bytes, as: UTF8.self)
+    for line in lines.dropFirst().dropLast() {
+      let sides = line.replacing("\\n", with: "\n").components(separatedBy: " => ")
+      let name = line.prefix { $0 != ":" }
+      if sides.count == 2 {
+        try #require(text.contains(sides[0]))
+        text.replace(sides[0], with: sides[1], maxReplacements: 1)
+      } else if name == "channels" || name == "rows" {
+        text += line + "\n"
+      } else {
+        text.replace(try Regex("\n  \(name):.*(\n    .*)*"), with: "")
+        text.replace("\nexpect:", with: "\n  \(line)\nexpect:")
+      }
+    }
+    var play = try #require(LessonPlay.begin(lesson, RunOptions())).play
+    play.take(try verdict(of: lesson, on: text))
+    let said = "= " + play.verdictLines[0]
+    #expect(said.hasPrefix(lines[lines.count - 1]))
+  }
+
+  @Test func `every design challenge has another solution and a cheat`() throws {
+    for folder in try FileManager.default.contentsOfDirectory(atPath: Repository.path("Tutorials")) {
+      guard !folder.contains("."), try CourseTests.lesson(folder).challenge?.unit == .edits else { continue }
+      let own = Self.attempts.filter { $0.hasPrefix(folder) }.joined()
+      #expect(own.contains("= Solved") && own.contains("= Refused"), "\(folder)")
+    }
+  }
+
   @Test(arguments: [
-    ("charge-once", ["{effect: charge}", "effect: charge # block style\n        key: order_id"], 1),
-    ("charge-once", keyed + ["retry: 2", "retry: 5, timeout: 2s"], 3),
-    ("calm-the-storm", ["concurrency: 1\n", "concurrency: 1\n    max_waiting: 5\n"], 1),
-    ("calm-the-storm", ["concurrency: 100", "concurrency: 2"], 1),
-    (
-      "every-order-ships",
-      [
-        "      - {write: order}\n", "", "    ack: before\n", "", "{effect: parcel}",
-        "{write: order, key: order_id}\n      - {effect: parcel, key: order_id}",
-      ], 5
-    ),
-    (
-      "fast-and-safe",
-      keyed + [
-        "{call: pay}", "{send: orders}", "latency: 400ms", "latency: 400ms\n    trigger: orders", "expect:",
-        "channels: {orders: {kind: queue, dlq: true}}\nexpect:",
-      ], 6
-    ),
+    ("each: 3", "each: 2", "`mail` is skipped without a fault"),
+    ("takes: 50ms", "takes: 1ms", "`compute: render` is not the same work any more"),
+    ("{wait: 100ms}, ", "", "`wait: 100ms` no longer happens, even without a fault"),
   ])
-  func `any solution counts, with its edits as the score`(name: String, edits: [String], score: Int) throws {
-    #expect(try verdict(name, edits) == .solved(score: score))
-  }
-
-  @Test(arguments: [
-    ("charge-once", ["once: [charge]", "once: []"], "`expect` is part of the goal"),
-    ("charge-once", ["expect:", "max_outage: 1ms\nexpect:"], "`max_outage` is part of the goal"),
-    ("charge-once", [", retry: 3", ""], "`app` is not yours"),
-    ("charge-once", ["{call: pay, retry: 2}", "{compute: nothing}"], "`charge` no longer happens"),
-    ("charge-once", ["  pay:\n", "  pay:\n    managed: true\n"], "`managed` of `pay`"),
-    ("one-decision", ["refund: [", "refund: [{stop: no}, "], "`money_back` no longer happens"),
-    ("one-decision", ["replace: [", "replace: [{stop: no}, "], "`new_parcel` no longer happens"),
-    ("fast-and-safe", ["400ms", "1ms"], "`latency` of `pay`"),
-    ("fast-and-safe", ["{call: pay}", "{effect: charge, key: order_id}"], "`shop` cannot do"),
-    ("every-order-ships", ["{effect: parcel}", "{effect: parcel, key: country}"], "no field `country`"),
-    ("calm-the-storm", ["concurrency: 1\n", "concurrency: 50\n"], "`concurrency` of `stock`"),
-    ("one-coupon", ["{write: credit}", "{write: credit, key: coupon_id}"], "without `key`"),
-    ("one-coupon", ["{write: redeemed, row: coupon_id}", "{write: redeemed}"], "must keep its work"),
-    ("one-coupon", ["concurrency: 4", "concurrency: 1"], "`concurrency` of `shop`"),
-    (
-      "calm-the-storm",
-      ["{write: reserved, key: order_id}", "{compute: idle}", "retry: 3}", "retry: 3}\n      - {write: reserved}"],
-      "`stock` must keep its work"
-    ),
-    ("whole-trip", ["hotel.book, retry: 3", "hotel.book, undo: {call: flight.cancel}"], "does not undo `room`"),
-  ])
-  func `a design that promises or does less is refused`(name: String, edits: [String], reason: String) throws {
-    guard case .refused(let text)? = try verdict(name, edits) else {
-      throw LessonMistake(line: 1, "it was not refused")
-    }
-    #expect(text.contains(reason))
-  }
-
-  @Test(arguments: 0..<3) func `the agent with an approval needs each of its three repairs`(omitted: Int) throws {
-    var repairs = [
-      ["kind: agent", "kind: agent\n    work: durable"], ["rejected: []", "rejected: [{stop: rejected}]"],
-      ["transfer, key: mail_id", "transfer, key: call_id"],
-    ]
-    repairs.remove(at: omitted)
-    guard case .failed? = try verdict("approved-once", repairs.flatMap(\.self)) else {
-      throw LessonMistake(line: 1, "it did not fail")
-    }
-  }
-
-  @Test func `a forbidden word counts only as a whole word`() throws {
-    let named = Self.keyed + ["{call: pay, retry: 2}", "{call: pay, retry: 2}\n      - {compute: cache}"]
-    #expect(try verdict("charge-once", named) == .refused("this challenge is to be solved without `cache`"))
-    let longer = try verdict("charge-once", named + ["compute: cache", "compute: cachet"])
-    #expect(String(describing: longer).contains("solved(score"))
-  }
-
-  @Test func `work that is done twice has to stay twice`() throws {
-    func design(_ steps: String) throws -> (document: Item, graph: Graph) {
-      let bytes = Array("nodes: {shop: {do: [\(steps)]}}".utf8)
-      return (
-        try #require(YamlDocument.readForeign(bytes, file: "shop.yaml").document),
-        try #require(Lab.load(bytes, file: "shop.yaml").graph)
-      )
-    }
-    let challenge = try #require(try CourseTests.lesson("charge-once").challenge)
-    let twice = try design("{effect: mail}, {effect: mail}")
-    #expect(EditRules(challenge: challenge, old: twice, new: twice).objection == nil)
-    let once = try design("{effect: mail}")
-    #expect(EditRules(challenge: challenge, old: twice, new: once).objection?.contains("must keep its work") == true)
+  func `work that no expectation names has to stay`(old: String, new: String, reason: String) throws {
+    let design = """
+      nodes:
+        web: {kind: client, do: [{call: shop, key: order_id}]}
+        shop:
+          work: durable
+          do: [{wait: 100ms}, {compute: render, takes: 50ms}, {each: 3, by: id, do: [{effect: mail, key: id}]}]
+      """
+    let text = """
+      {title: t, summary: s, aha: a, design: shop.yaml,
+       steps: [{say: s, task: t, done: d, challenge: {counts: edits, par: 1}}]}
+      """
+    let file = Lesson.File(name: "shop.yaml", bytes: Array(design.utf8))
+    let lesson = try #require(Lesson.read(Array(text.utf8), folder: "mail", designs: [file]).lesson)
+    #expect(try verdict(of: lesson, on: design.replacing(old, with: new)) == .refused(reason))
   }
 
   @Test func `a failure has its story, and a slow or costly design fails too`() throws {

@@ -3,7 +3,7 @@ import Primitives
 public import Stepping
 import Text
 
-/// What makes a lesson of one step a challenge: any solution counts, and has a score (docs/lessons.md#challenges).
+/// What makes a lesson of one step a challenge: any solution counts, for a score (docs/lab-reference.md#challenges).
 public struct Challenge: Equatable, Sendable {
   public enum Unit: String, CaseIterable, Sendable {
     /// The learner changes the design until its expectations and scenarios hold.
@@ -23,7 +23,7 @@ public struct Challenge: Equatable, Sendable {
   var fields: [String] = []
   /// The longest time that the caller may wait in a run without faults.
   var answersWithin: SimDuration?
-  /// Words that no fault, and no key or value that is added, may have.
+  /// Words that no fault may have, and no added setting on which the design relies.
   var forbidden: [String] = []
 
   /// The form in which words are compared, since a design may spell them in several ways.

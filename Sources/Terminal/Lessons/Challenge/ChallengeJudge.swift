@@ -1,11 +1,10 @@
 import Checking
 import CouplingRuns
 import DesignRules
-import Documents
-import GraphFile
 public import LabEngine
 public import Primitives
 import ProgressGraph
+import Remedies
 import Reporting
 public import Results
 import SessionText
@@ -30,79 +29,70 @@ public struct ChallengeJudge: Sendable {
   /// Nil if it was stopped.
   public func verdict(on design: LoadedGraph, crew: any Crew, pace: @escaping @Sendable () -> Pace) -> ChallengeVerdict?
   {
-    guard let old = Self.parts(of: original), let new = Self.parts(of: design) else {
+    guard let old = WrittenDesign(original), let new = WrittenDesign(design) else {
       return .refused("this is no graph file")
     }
-    if let excess = excess(of: design) { return excess }
-    let rules = EditRules(challenge: challenge, old: old, new: new)
-    if let objection = rules.objection { return .refused(objection) }
-    if let objection = Self.omission(in: new.graph, comparedWith: old.graph, except: rules.dispensableExpectations) {
-      return .refused(objection)
+    let verdict =
+      excess(of: design) ?? reliance(of: new, onChangesTo: old, crew: crew, pace: pace)
+      ?? shortfall(of: new, comparedWith: old, crew: crew, pace: pace)
+    return pace() == .stop ? nil : verdict ?? challenge.verdict(for: EditDistance.between(old.document, new.document))
+  }
+
+  /// Refuses a design that has changed what the challenge gives, and that falls short without those changes.
+  private func reliance(
+    of new: WrittenDesign, onChangesTo old: WrittenDesign, crew: any Crew, pace: @escaping @Sendable () -> Pace
+  ) -> ChallengeVerdict? {
+    let givens = Givens(of: challenge, old: old, new: new)
+    guard !givens.restored.isEmpty else { return nil }
+    let rules = givens.restored.withoutRepeats.prefix(3).joined(separator: "; ")
+    guard let design = givens.design else { return .refused(rules) }
+    switch shortfall(of: design, comparedWith: old, crew: crew, pace: pace) {
+    case .refused(let reason), .failed(let reason, _, _): return .refused("\(rules). With that undone: \(reason)")
+    case .solved, nil: return nil
     }
+  }
+
+  /// Nil for a design that does the work and meets its goal.
+  private func shortfall(
+    of new: WrittenDesign, comparedWith old: WrittenDesign, crew: any Crew, pace: @escaping @Sendable () -> Pace
+  ) -> ChallengeVerdict? {
+    let objection =
+      Claims(challenge: challenge, old: old, new: new.graph).objection
+      ?? Workload.omission(in: new.graph, comparedWith: old.graph, pace: pace)
+      ?? Self.lostExpectation(of: old.graph, in: new.graph)
+    if let objection { return .refused(objection) }
     var options = CheckOptions(run: RunOptions(), rules: RuleOptions())
     options.isTraced = false
-    let report = Lab.check(design, options, crew: crew) { _ in pace() }
-    let failure = Self.failure(in: report, of: new.graph, pace: pace) ?? slowness(of: new.graph, pace: pace)
-    return pace() == .stop ? nil : failure ?? challenge.verdict(for: EditDistance.between(old.document, new.document))
+    let report = Lab.check(new.loaded, options, crew: crew) { _ in pace() }
+    return Self.failure(in: report, of: new.graph, pace: pace) ?? slowness(of: new.graph, pace: pace)
+      ?? Lab.changedWork(in: new.loaded, comparedWith: old.graph.orderingAnswers(like: new.graph), pace: pace).map {
+        .refused($0.sentence)
+      }
   }
 
   /// Refuses a design so far above the budget that checking it would only cost time; nil for any other.
   func excess(of design: LoadedGraph) -> ChallengeVerdict? {
-    guard let old = Self.parts(of: original), let new = Self.parts(of: design) else { return nil }
+    guard let old = WrittenDesign(original), let new = WrittenDesign(design) else { return nil }
     let score = EditDistance.between(old.document, new.document)
     guard score > 2 * challenge.budget + 20 else { return nil }
     return .refused("this has \(challenge.words(for: score)); the budget is \(challenge.budget)")
   }
 
-  private static func parts(of design: LoadedGraph) -> (document: Item, graph: Graph)? {
-    YamlDocument.readForeign(Array(design.text.utf8), file: design.file).document.flatMap { item in
-      design.graph.map { (item, $0) }
-    }
-  }
-
-  /// - Parameters:
-  ///   - branch: the one that each of the first decisions takes.
-  ///   - answer: the position of the answer that a person gives in those.
-  private static func calmRun(of graph: Graph, branch: Int = 0, answer: Int = 0) -> LabSession {
-    var plan = RunPlan.calm(of: graph)
-    for ordinal in 1...mostForcedDecisions { plan.choices[ordinal] = branch }
-    var session = LabSession(graph, plan, RunOptions())
-    for position in 0..<mostForcedDecisions {
-      guard let decision = session.history.decisions.dropFirst(position).first else { break }
-      let answers = graph[decision.site].verb.awaitedSignals.count
-      if answers > 0 { session.take(decision.options[min(answer, answers - 1)], at: decision) }
-    }
+  private static func calmRun(of graph: Graph) -> LabSession {
+    var session = LabSession(graph, .calm(of: graph), RunOptions())
     session.go(to: .max)
     return session
   }
 
-  private static let mostForcedDecisions = 8
-
-  private static func omission(in edited: Graph, comparedWith graph: Graph, except names: [String]) -> String? {
-    let branches = graph.steps.map { if case .choose(let choose) = $0.verb { choose.branches.count } else { 1 } }
-    func runs(of graph: Graph, branch: Int) -> [LabSession] {
-      let answers = graph.steps.filter(\.verb.waitsForOutside).map(\.verb.awaitedSignals.count).max() ?? 1
-      return (0..<answers).map { calmRun(of: graph, branch: branch, answer: $0) }
-    }
-    for branch in 0..<(branches.max() ?? 1) {
-      let candidates = runs(of: edited, branch: branch)
-      // A solution may ask a person first, so one answer that leads to the same work is enough.
-      for old in runs(of: graph, branch: branch) {
-        let omissions = candidates.map { omission(in: $0, comparedWith: old, except: names) }
-        if !omissions.contains(nil) { return omissions[0] }
-      }
-    }
-    return nil
-  }
-
-  private static func omission(in new: LabSession, comparedWith old: LabSession, except names: [String]) -> String? {
-    let effects = old.graph.steps.compactMap(\.verb.ownEffect).map { old.graph[$0] }
-    if let effect = effects.first(where: { old.applications(of: $0) > 0 && new.applications(of: $0) == 0 }) {
-      return "`\(effect)` no longer happens, even without a fault"
-    }
-    // A default names its steps in their order, and `once` may come to count by a field.
-    let kept = new.moment.properties.map(\.name) + names
-    let lost = old.moment.properties.filter { $0.verdict != .observed }.map(\.name).first { name in
+  /// Implied expectations follow from the steps, so an edit of the steps can remove one.
+  private static func lostExpectation(of old: Graph, in new: Graph) -> String? {
+    // Beside a stated goal, the effects of one handler may be spread over several.
+    let groups = old.expectations.isDeclared ? old.nodes.map { "all_or_none \($0.name)" } : []
+    // A write that no longer follows a read cannot be stale.
+    let moot = groups + old.names.map { "fresh_write \($0)" }
+    let kept = calmRun(of: new).moment.properties.map(\.name) + moot
+    let lost = calmRun(of: old).moment.properties.filter { $0.verdict != .observed }.map(\.name).first { name in
+      // A default names its steps in their order, and `once` may come to count by a field.
       !kept.contains { words(in: $0).sorted() == words(in: name).sorted() || $0.hasPrefix(name + " ") }
     }
     return lost.map { "the expectation `\($0)` is no longer checked" }

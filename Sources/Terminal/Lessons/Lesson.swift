@@ -5,7 +5,7 @@ import Stepping
 
 /// A lesson as its folder has it: what to read, what to do, and by what the lab sees that it is done.
 ///
-/// `docs/lessons.md` tells authors what everything means.
+/// `docs/writing-lessons.md` tells authors what everything means.
 public struct Lesson: Equatable, Sendable {
   /// What a lesson or a design lies in.
   public struct File: Equatable, Sendable {

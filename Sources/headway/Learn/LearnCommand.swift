@@ -19,7 +19,7 @@ struct LearnCommand: ParsableCommand {
         headway learn break-it --plain               the same as lines of text, without a screen
         headway learn charge-once                    a challenge: find a design of your own
         headway learn 2 --hint
-        headway learn --new 'Idempotency keys'       a lesson of your own (docs/lessons.md)
+        headway learn --new 'Idempotency keys'       your own lesson (docs/writing-lessons.md)
         headway learn --check Tutorials/02-break-it  verifies that a lesson works
 
       Your progress is saved: leave whenever you like, and come back to the same run and step.

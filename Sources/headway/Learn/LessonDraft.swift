@@ -33,7 +33,7 @@ struct LessonDraft {
 
   private static func lesson(_ title: String) -> String {
     """
-    # docs/lessons.md describes every key.
+    # docs/writing-lessons.md describes every key.
     title: '\(title.split(separator: "'", omittingEmptySubsequences: false).joined(separator: "''"))'
     summary: One sentence for the list of lessons.
     about: [retry]

@@ -9,7 +9,7 @@ import Testing
   private let page: String
 
   init() throws {
-    page = try String(contentsOfFile: Repository.path("docs/lessons.md"), encoding: .utf8)
+    page = try String(contentsOfFile: Repository.path("docs/writing-lessons.md"), encoding: .utf8)
   }
 
   @Test(arguments: Measure.allCases)

@@ -14,7 +14,7 @@ import Tracing
 
 /// A lesson as a conversation in lines: for screen readers, for pipes, and for terminals that cannot draw.
 ///
-/// The learner types moves (`docs/writing-lessons.md#moves`) and reads what happened. A move is what the lesson's author would write.
+/// The learner types moves (`docs/writing-lessons.md#moves`) and reads what happened.
 struct PlainLesson {
   /// What can be typed beside moves.
   private enum Word: String, CaseIterable {

@@ -1,17 +1,34 @@
 """Requires that `headway check` passes every design. Called by `check-library`; CI checks the library only here."""
 
 import json
+import os
+import pathlib
 import subprocess
 import sys
+from typing import Any
+
+from library import swept_designs
 
 
-def main() -> None:
-    headway, *paths = sys.argv[1:]
-    command = [headway, "check", "--faults", "1", *paths, "--format", "json", "--quiet"]
+def check(headway: str, *arguments: str | pathlib.Path) -> list[Any]:
+    command = [headway, "check", "--faults", "1", *map(str, arguments), "--format", "json", "--quiet"]
     run = subprocess.run(command, capture_output=True, text=True, check=False)
     if run.returncode not in (0, 1, 3):
         sys.exit(f"check-library: headway check ended with {run.returncode}\n{run.stderr}")
-    graphs = json.loads(run.stdout)["graphs"]
+    return list(json.loads(run.stdout)["graphs"])
+
+
+def check_library(headway: str, folder: pathlib.Path) -> list[Any]:
+    swept = swept_designs(folder)
+    applications = [path for path in sorted(folder.rglob("*.yaml")) if path not in swept]
+    depth = "full" if os.environ.get("HEADWAY_SWEEP") == "full" else "faults"
+    return check(headway, *swept) + check(headway, *applications, "--depth", depth)
+
+
+def main() -> None:
+    root, *paths = sys.argv[1:]
+    headway = f"{root}/Scripts/headway"
+    graphs = check(headway, *paths) if paths else check_library(headway, pathlib.Path(root, "Graphs"))
     failed = [graph for graph in graphs if graph["verdict"] != "pass"]
     for graph in failed:
         print(f"FAIL    headway check {graph['file']}: {graph['verdict']}")

@@ -17,6 +17,7 @@ from typing import Any, NamedTuple
 import yaml
 
 import core_yaml
+from library import swept_designs
 
 Map = dict[str, Any]
 
@@ -298,7 +299,7 @@ def check_removals(
     program: pathlib.Path, library: pathlib.Path, named: list[pathlib.Path], pool: Executor, is_listing: bool
 ) -> int:
     """Tries every removal in the fixed examples among the named files, or else the library. Returns the exit code."""
-    files = named or sorted(library.rglob("*.yaml"))
+    files = named or swept_designs(library)
     designs = [(path, wrongs) for path in files if (wrongs := list(removals(core_yaml.load(path))))]
     originals = [pool.submit(held_if_fixed, program, path) for path, _ in designs]
     unused = {(name, part) for name in (map(label, named) if named else REDUNDANT) for part in REDUNDANT.get(name, {})}

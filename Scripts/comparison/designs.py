@@ -10,7 +10,7 @@ import yaml
 
 import core_yaml
 from builds import ROOT, SetupError, design_generator
-from library import small_designs
+from library import small_designs, swept_designs
 from mutants import mutants
 
 LIBRARY = ROOT / "Graphs"
@@ -46,7 +46,7 @@ class Case:
 
 def library_cases(seeds: list[int]) -> Iterator[Case]:
     # In this order, the one before a design is mostly a variant of the same system.
-    paths = sorted(LIBRARY.rglob("*.yaml"))
+    paths = swept_designs(LIBRARY)
     for seed in seeds:
         for number, path in enumerate(paths):
             yield Case("library", str(path.relative_to(LIBRARY)), seed, file=path, other=paths[number - 1])

@@ -419,6 +419,21 @@
 #embed "../../Graphs/loyalty-points/by-purchase-id.yaml" suffix(,)
 0}},
 #endif
+#if __has_embed("../../Graphs/mail-assistant/README.md")
+{"Graphs/mail-assistant/README.md", (const unsigned char[]){
+#embed "../../Graphs/mail-assistant/README.md" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/mail-assistant/as-found.yaml")
+{"Graphs/mail-assistant/as-found.yaml", (const unsigned char[]){
+#embed "../../Graphs/mail-assistant/as-found.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/mail-assistant/repaired.yaml")
+{"Graphs/mail-assistant/repaired.yaml", (const unsigned char[]){
+#embed "../../Graphs/mail-assistant/repaired.yaml" suffix(,)
+0}},
+#endif
 #if __has_embed("../../Graphs/marketplace/README.md")
 {"Graphs/marketplace/README.md", (const unsigned char[]){
 #embed "../../Graphs/marketplace/README.md" suffix(,)
@@ -469,6 +484,21 @@
 #embed "../../Graphs/online-pharmacy/ack-late-and-park.yaml" suffix(,)
 0}},
 #endif
+#if __has_embed("../../Graphs/online-shop/README.md")
+{"Graphs/online-shop/README.md", (const unsigned char[]){
+#embed "../../Graphs/online-shop/README.md" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/online-shop/as-found.yaml")
+{"Graphs/online-shop/as-found.yaml", (const unsigned char[]){
+#embed "../../Graphs/online-shop/as-found.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/online-shop/repaired.yaml")
+{"Graphs/online-shop/repaired.yaml", (const unsigned char[]){
+#embed "../../Graphs/online-shop/repaired.yaml" suffix(,)
+0}},
+#endif
 #if __has_embed("../../Graphs/order-cancellation/README.md")
 {"Graphs/order-cancellation/README.md", (const unsigned char[]){
 #embed "../../Graphs/order-cancellation/README.md" suffix(,)
@@ -482,6 +512,36 @@
 #if __has_embed("../../Graphs/order-cancellation/claim-then-ship.yaml")
 {"Graphs/order-cancellation/claim-then-ship.yaml", (const unsigned char[]){
 #embed "../../Graphs/order-cancellation/claim-then-ship.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/order-fulfilment/README.md")
+{"Graphs/order-fulfilment/README.md", (const unsigned char[]){
+#embed "../../Graphs/order-fulfilment/README.md" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/order-fulfilment/as-found.yaml")
+{"Graphs/order-fulfilment/as-found.yaml", (const unsigned char[]){
+#embed "../../Graphs/order-fulfilment/as-found.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/order-fulfilment/repaired.yaml")
+{"Graphs/order-fulfilment/repaired.yaml", (const unsigned char[]){
+#embed "../../Graphs/order-fulfilment/repaired.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/order-validation/README.md")
+{"Graphs/order-validation/README.md", (const unsigned char[]){
+#embed "../../Graphs/order-validation/README.md" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/order-validation/as-found.yaml")
+{"Graphs/order-validation/as-found.yaml", (const unsigned char[]){
+#embed "../../Graphs/order-validation/as-found.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/order-validation/repaired.yaml")
+{"Graphs/order-validation/repaired.yaml", (const unsigned char[]){
+#embed "../../Graphs/order-validation/repaired.yaml" suffix(,)
 0}},
 #endif
 #if __has_embed("../../Graphs/oversold-stock/README.md")

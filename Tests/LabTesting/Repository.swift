@@ -5,4 +5,15 @@ public enum Repository {
 
   /// The absolute path of a file or folder, given its path from the root.
   public static func path(_ relative: String) -> String { "\(root)/\(relative)" }
+
+  /// The designs that tests sweep, by their sorted paths below `Graphs`.
+  ///
+  /// It leaves out the whole applications, whose searches take too long. `Scripts/check-library` checks each once.
+  public static let designs: [String] = {
+    let folders = TextFile.names(in: path("Graphs"), ending: "").filter { !$0.contains(".") }.map { $0 + "/" }
+    return ([""] + folders).flatMap { folder -> [String] in
+      let names = TextFile.names(in: path("Graphs/" + folder), ending: ".yaml")
+      return names.contains("as-found.yaml") ? [] : names.map { folder + $0 }
+    }.sorted()
+  }()
 }

@@ -6,11 +6,10 @@ import ProgressGraph
 import Results
 import Testing
 
-/// The repaired applications in `Tests/Fixtures/applications` are gates: they pass, and a regression fails them.
+/// An approval is a gate: one turn of the mail assistant passes, and a regression fails it.
 @Suite struct ApplicationTests {
-  @Test(arguments: ["assistant-repaired", "fulfilment-repaired"])
-  func `a repaired application passes`(name: String) throws {
-    #expect(try check(text(of: name)).verdict(failOn: .error) == .pass)
+  @Test func `an assistant that waits for the approval passes`() throws {
+    #expect(try check(text()).verdict(failOn: .error) == .pass)
   }
 
   @Test(arguments: [
@@ -18,12 +17,12 @@ import Testing
     "{wait: accept, from: outside, timeout: 3h}\n      - {call: mailbox.send, retry: 0, on_error: ignore}",
   ])
   func `an assistant that can send without the approval fails`(steps: String) throws {
-    let report = try check(text(of: "assistant-repaired").replacing(/\{wait: .*/, with: steps))
+    let report = try check(text().replacing(/\{wait: .*/, with: steps))
     #expect(try #require(report.search).violations.contains { $0.code == .state })
   }
 
-  private func text(of name: String) throws -> String {
-    try #require(TextFile.read(Repository.path("Tests/Fixtures/applications/\(name).yaml")))
+  private func text() throws -> String {
+    try #require(TextFile.read(Repository.path("Tests/Fixtures/applications/one-draft.yaml")))
   }
 
   private func check(_ text: String) throws -> GraphReport {

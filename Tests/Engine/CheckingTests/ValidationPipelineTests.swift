@@ -7,16 +7,16 @@ import Reporting
 import Results
 import Testing
 
-/// The stream jobs in `Tests/Fixtures/applications` show the defects of a count and a window, and pass once repaired.
+/// The stream jobs in `Graphs/order-validation` show the defects of a count and a window, and pass once repaired.
 @Suite struct ValidationPipelineTests {
   private static let bothDecisions = "exclusive validated, failed"
 
   @Test(arguments: ["{crash: tally, after: checks/passes}", "{crash: inventory, after: work}"])
   func `a pass that is counted twice validates a failed order`(fault: String) throws {
-    let design = try text(of: "validation", fraudSays: "fail")
+    let design = try text(of: "as-found", fraudSays: "fail")
     #expect(try !JudgedRun(design).violated.contains(Self.bothDecisions))
     #expect(try JudgedRun(design, fault).violated.contains(Self.bothDecisions))
-    #expect(try JudgedRun(text(of: "validation-repaired", fraudSays: "fail"), fault).violated == [])
+    #expect(try JudgedRun(text(of: "repaired", fraudSays: "fail"), fault).violated == [])
   }
 
   @Test(arguments: [("inventory", "6m", ["ends status"]), ("inventory", "4m", []), ("tally", "6m", [])])
@@ -24,12 +24,12 @@ import Testing
     node: String, length: String, violated: [String]
   ) throws {
     let fault = "{crash: \(node), before: work, restart: \(length)}"
-    #expect(try JudgedRun(text(of: "validation", fraudSays: "pass"), fault).violated == violated)
-    #expect(try JudgedRun(text(of: "validation-repaired", fraudSays: "pass"), fault).violated == [])
+    #expect(try JudgedRun(text(of: "as-found", fraudSays: "fraud_ok"), fault).violated == violated)
+    #expect(try JudgedRun(text(of: "repaired", fraudSays: "fraud_ok"), fault).violated == [])
   }
 
   @Test func `the repaired pipeline passes without a warning`() throws {
-    var graph = try check(text(of: "validation-repaired"))
+    var graph = try check(text(of: "repaired"))
     #expect(graph.verdict(failOn: .warning) == .pass)
     graph.limits = graph.search?.limits
     let report = Report(command: .check, seed: 1, logs: .ideal, graphs: [graph])
@@ -45,17 +45,17 @@ import Testing
       ("to: released", "to: reserved", .state),
     ]))
   func `a regression fails the repaired pipeline`(old: String, new: String, code: AnomalyCode) throws {
-    let report = try check(text(of: "validation-repaired").replacing(old, with: new))
+    let report = try check(text(of: "repaired").replacing(old, with: new))
     #expect(try #require(report.search).violations.contains { $0.code == code })
   }
 
   private func text(of name: String) throws -> String {
-    try #require(TextFile.read(Repository.path("Tests/Fixtures/applications/\(name).yaml")))
+    try #require(TextFile.read(Repository.path("Graphs/order-validation/\(name).yaml")))
   }
 
   /// The design with one result in both branches of the fraud check.
   private func text(of name: String, fraudSays result: String) throws -> String {
-    try text(of: name).replacing(/(fine|over): .*/) { "\($0.1): [{publish: checks, event: \(result)}]" }
+    try text(of: name).replacing(/(fine|over): \[.*/) { "\($0.1): [{publish: checks, event: \(result)}]" }
   }
 
   private func check(_ text: String) throws -> GraphReport {

@@ -1,12 +1,10 @@
 import LabTesting
 import Testing
 
-/// All designs of the library, also the large ones.
+/// The designs of the library, also those with many nodes.
 enum Library {
   /// Their paths below `Graphs`.
-  static let names = TextFile.names(in: Repository.path("Graphs"), ending: "").filter { $0 != ".." }.flatMap { folder in
-    TextFile.names(in: Repository.path("Graphs/\(folder)"), ending: ".yaml").map { "\(folder)/\($0)" }
-  }
+  static let names = Repository.designs
 
   /// `coupling` only estimates these, because a run without faults is endless or too long.
   static let estimated = [

@@ -13,11 +13,8 @@ package enum Files {
     "checkout/queue-entry.yaml", "checkout/sync-chain.yaml",
   ]
 
-  /// The library's designs of fewer than 15 nodes, by their paths below `Graphs`. Sweeps of larger ones take too long.
-  package static let library: [String] = {
-    let found = FileManager.default.enumerator(atPath: folder.path)?.compactMap { $0 as? String } ?? []
-    return found.filter { $0.hasSuffix(".yaml") && ((try? load($0))?.graph?.nodes.count ?? 0) < 15 }.sorted()
-  }()
+  /// Those of `Repository.designs` that have fewer than 15 nodes. Sweeps of larger ones take too long.
+  package static let library = Repository.designs.filter { ((try? load($0))?.graph?.nodes.count ?? 0) < 15 }
 
   private static let folder = URL(fileURLWithPath: Repository.path("Graphs"))
 

@@ -11,11 +11,8 @@ import Tracing
 
 /// Method: the simulator is the oracle. Each scenario of the library is exported as spans in each style, and observed.
 @Suite struct LibraryOracleTests {
-  private static let designs = (FileManager.default.subpaths(atPath: Repository.path("Graphs")) ?? [])
-    .filter { $0.hasSuffix(".yaml") }.sorted()
-
   @Test func `spans show what the run did`() {
-    Law.check(Sweep.sample(Self.designs), minimumPercent: 50) { file in
+    Law.check(Sweep.sample(Repository.designs), minimumPercent: 50) { file in
       let text = try #require(TextFile.read(Repository.path("Graphs/" + file)))
       let loaded = Lab.load(Array(text.utf8), file: file)
       let graph = try #require(loaded.graph)

@@ -11,8 +11,6 @@ import Testing
   private static let recordings =
     ((try? FileManager.default.contentsOfDirectory(atPath: Repository.path("Tests/Fixtures/traces"))) ?? [])
     .filter { !$0.contains(".") }.sorted()
-  private static let designs = (FileManager.default.subpaths(atPath: Repository.path("Graphs")) ?? [])
-    .filter { $0.hasSuffix(".yaml") }.sorted()
 
   private func errors(_ bytes: [UInt8]) throws -> Set<String> {
     let text = try #require(DesignImport([.init(name: "spans.json", bytes: bytes)], from: nil).text)
@@ -24,7 +22,7 @@ import Testing
     #expect(try errors(Array(try Recording(name).text(of: "traces.jsonl").utf8)) == [])
   }
 
-  @Test(arguments: Sweep.table(designs, small: 5))
+  @Test(arguments: Sweep.table(Repository.designs, small: 5))
   func `nor have the spans of a library design`(_ file: String) throws {
     let text = try #require(TextFile.read(Repository.path("Graphs/" + file)))
     let loaded = Lab.load(Array(text.utf8), file: file)

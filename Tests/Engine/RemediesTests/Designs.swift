@@ -30,8 +30,7 @@ extension Fix {
 func fixture(_ name: String) throws -> String { try #require(TextFile.read(Repository.path("Tests/Fixtures/" + name))) }
 
 /// The library's designs by their paths below `Graphs`.
-let library = (FileManager.default.subpaths(atPath: Repository.path("Graphs")) ?? []).filter { $0.hasSuffix(".yaml") }
-  .sorted()
+let library = Repository.designs
 
 func libraryText(_ path: String) throws -> String { try #require(TextFile.read(Repository.path("Graphs/" + path))) }
 

@@ -19,6 +19,8 @@ import Testing
     TextFile.names(in: folder, ending: ".yaml").map { "\(folder)/\($0)" }
   }
 
+  static let sample = Sweep.sample(Repository.designs).map { "\(root)/\($0)" }
+
   static let folders =
     [root] + TextFile.names(in: root, ending: "").filter { !$0.contains(".") }.map { "\(root)/\($0)" }
 
@@ -44,7 +46,7 @@ import Testing
   }
 
   @Test func scenariosShowTheSameOnIdealLogs() {
-    Law.check(Sweep.sample(Self.files), minimumPercent: 50) { file in
+    Law.check(Self.sample, minimumPercent: 50) { file in
       let text = try #require(TextFile.read(file))
       let loaded = Lab.load(Array(text.utf8), file: file)
       let graph = try #require(loaded.graph)
@@ -63,7 +65,7 @@ import Testing
   /// the protocol that the file names.
   @Test func scenariosShowTheSameWithOrderAndDataApart() {
     Law.check(
-      Sweep.sample(Self.files).flatMap { [($0, LogProtocol.sequencedLog), ($0, .objectLog)] }, minimumPercent: 30
+      Self.sample.flatMap { [($0, LogProtocol.sequencedLog), ($0, .objectLog)] }, minimumPercent: 30
     ) { file, kind in
       var log = LogSpecification(protocol: kind)
       // A device sends a reading once the last is stored. At 250 ms each, there is no burst in which two could race.

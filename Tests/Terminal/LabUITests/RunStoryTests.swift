@@ -11,9 +11,7 @@ import Tracing
 
 /// Method: the stories of the library's scenarios, against what their files declare and describe.
 @Suite struct RunStoryTests {
-  private static let designs = Sweep.sample(
-    ((FileManager.default.enumerator(atPath: Repository.path("Graphs"))?.allObjects as? [String]) ?? [])
-      .filter { $0.hasSuffix(".yaml") }.sorted())
+  private static let designs = Sweep.sample(Repository.designs)
 
   private func graph(_ name: String) throws -> Graph? {
     let text = try String(contentsOfFile: Repository.path("Graphs/\(name)"), encoding: .utf8)

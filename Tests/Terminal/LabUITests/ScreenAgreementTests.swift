@@ -18,12 +18,11 @@ import Tracing
 /// fault menu opens, the drawn map with the drawn Progress pane, and both with the judge's ledger.
 @Suite struct ScreenAgreementTests {
   private static let designs: [String] = {
-    let all = (FileManager.default.enumerator(atPath: Repository.path("Graphs"))?.allObjects as? [String]) ?? []
     let sample = [
       "job-table/claim-and-watchdog", "fraud-detection/stream-with-side-call", "research-agent/durable-steps",
       "video-transcode/durable-join",
     ]
-    return Sweep.isComplete ? all.filter { $0.hasSuffix(".yaml") }.sorted() : Sweep.table(sample).map { $0 + ".yaml" }
+    return Sweep.isComplete ? Repository.designs : Sweep.table(sample).map { $0 + ".yaml" }
   }()
 
   @Test(arguments: designs)

@@ -16,8 +16,7 @@ import Testing
 /// Method: real stories are opened and stepped through by key, and the borders of boxes are read from the frame's text.
 @Suite struct StoryMapTests {
   private static let designs: [String] = {
-    let all = (FileManager.default.enumerator(atPath: Repository.path("Graphs"))?.allObjects as? [String]) ?? []
-    let sample = Sweep.sample(all.filter { $0.hasSuffix(".yaml") }.sorted(), small: 1)
+    let sample = Sweep.sample(Repository.designs, small: 1)
     return (sample + Sweep.table(["three-logs/cheap.yaml", "marketplace/saga-in-memory.yaml"])).withoutRepeats
   }()
 

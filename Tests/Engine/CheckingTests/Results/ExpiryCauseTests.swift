@@ -56,7 +56,8 @@ import Testing
   }
 
   @Test func `a report with many entries names the window`() throws {
-    let report = try ResultDesign(fixture("applications/validation")).check()
+    let design = try #require(TextFile.read(Repository.path("Graphs/order-validation/as-found.yaml")))
+    let report = try ResultDesign(design.replacing(/(?s)\nscenarios:.*/, with: "")).check()
     #expect(text(of: report).contains("the 5m window of `order` had closed"))
   }
 

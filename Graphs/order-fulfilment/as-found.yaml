@@ -1,6 +1,8 @@
-# Three durable workflows, with their defects.
-# Modelled on temporalio/reference-app-orders-go at 5e96c82, which was read and not run.
-name: fulfilment
+# Three Temporal workflows reserve an order, and charge and ship each of its parts.
+# Modelled on temporalio/reference-app-orders-go at 5e96c82. The reading is model-labelled; see README.md.
+name: as-found
+summary: Three durable workflows whose deadlines give up on accepted orders.
+max_outage: 1h
 rows:
   status: {by: order_id, states: [pending, asking, processing, completed, cancelled, timed_out]}
 workflow: {unique: [order_id]}
@@ -25,7 +27,8 @@ nodes:
       - {reply: created}
       - {call: api.insert, within: 5s}
       - {effect: reserve, key: order_id}
-      - choose:
+      - weights: {available: 9, short: 1}
+        choose:
           available: []
           short:
             - {call: api.set_asking, within: 5s}
@@ -72,3 +75,37 @@ expect:
   all_or_none: [[charge, booking]]
   ends: {status: [completed, cancelled, timed_out]}
   implies: [{if: {status: [cancelled, timed_out]}, not: reserve}]
+
+scenarios:
+  calm: {result: done, outcome: []}
+  some-orders-are-cancelled:
+    summary: An order that lacks an item ends, and keeps the rest reserved.
+    load: 20
+    result: done
+    outcome: [STATE]
+  status-api-restarts:
+    summary: A status update misses its deadline of five seconds, which fails the whole order.
+    faults: [{crash: api, before: set_processing/status, restart: 10s}]
+    result: partial
+    effects: {reserve: 1, booking: 0}
+    outcome: [STUCK]
+  card-provider-restarts:
+    summary: The timeout counts as a decline, so a part is charged and never shipped.
+    faults: [{crash: cards, after: charge, restart: 1m}]
+    result: partial
+    effects: {charge: 1, booking: 0}
+    outcome: [PARTIAL, SAGA]
+  fraud-request-is-lost:
+    summary: One attempt uses up the deadline, and a good card counts as declined.
+    faults: [{drop: billing -> fraud}]
+    result: partial
+    effects: {charge: 1}
+    outcome: [LOST]
+  charge-is-retried:
+    summary: Each attempt adds the amount to the customer's total again.
+    faults: [{down: cards, at: 0s, for: 5s}]
+    result: done
+    outcome: [DUP]
+
+allow:
+  - {rule: HW202, because: "a defect that this file shows; repaired gives `tally` a key"}

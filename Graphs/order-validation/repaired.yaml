@@ -1,6 +1,7 @@
-# The validation, repaired. Every job commits its state with its offsets, and drops a repeated order. The windows
+# The same pipeline, repaired. Every job commits its state with its offsets, and drops a repeated order. The windows
 # outlast the longest outage, and a failed order gives its stock back.
-name: validation
+name: repaired
+summary: A stream pipeline with exactly-once jobs, long windows and dead-letter topics.
 max_outage: 1h
 rows:
   passes: {by: order_id, range: [0, 3], in: tally, expires: 1d}
@@ -25,7 +26,7 @@ nodes:
     trigger: orders
     do:
       - {when: created, write: inspected, from: [missing], to: done, else: [{stop: known}]}
-      - {when: created, publish: checks, event: pass}
+      - {when: created, publish: checks, event: details_ok}
   fraud:
     engine: kafka_streams
     guarantee: exactly_once
@@ -35,8 +36,9 @@ nodes:
       - {when: created, write: spent}
       - when: created
         recorded: true
+        weights: {fine: 1, over: 99}    # the scenarios follow an order that is over the limit
         choose:
-          fine: [{publish: checks, event: pass}]
+          fine: [{publish: checks, event: fraud_ok}]
           over: [{publish: checks, event: fail}]
   inventory:
     engine: kafka_streams
@@ -44,7 +46,7 @@ nodes:
     trigger: orders
     do:
       - {when: created, write: stock, from: [missing], to: reserved, else: [{stop: known}]}
-      - {when: created, publish: checks, event: pass}
+      - {when: created, publish: checks, event: stock_ok}
       - {when: failed, write: stock, to: released}
   tally:
     engine: kafka_streams
@@ -57,12 +59,10 @@ nodes:
             - {read: passes, is: {3: [{publish: orders, event: validated}]}}
             - {read: veto, found: [{publish: orders, event: failed}]}
       checks:
-        - when: pass
-          do:
-            - {write: passes, add: 1}
-            - {read: passes, is: {3: [{read: order, found: [{publish: orders, event: validated}]}]}}
-        - {when: fail, write: veto, to: cast}
-        - {when: fail, read: order, found: [{publish: orders, event: failed}]}
+        - when: fail
+          do: [{write: veto, to: cast}, {read: order, found: [{publish: orders, event: failed}]}, {stop: vetoed}]
+        - {write: passes, add: 1}
+        - {read: passes, is: {3: [{read: order, found: [{publish: orders, event: validated}]}]}}
   view:
     engine: kafka_streams
     guarantee: exactly_once
@@ -80,3 +80,20 @@ expect:
     - {if: validated, then: {stock: reserved}}
     - {if: {veto: cast}, then: failed}
   ends: {status: [decided]}
+
+scenarios:
+  calm:
+    result: done
+    outcome: []
+  inventory-crashes:
+    faults: [{crash: inventory, after: work}]
+    result: done
+    outcome: []
+  fraud-is-down-for-six-minutes:
+    faults: [{crash: fraud, before: work, restart: 6m}]
+    result: done
+    outcome: []
+  result-is-lost:
+    faults: [{drop: details -> checks}]
+    result: done
+    outcome: []

@@ -1,4 +1,4 @@
-# One turn of the assistant, repaired.
+# One turn of Graphs/mail-assistant, which is small enough to search in a test.
 name: one-draft
 max_outage: 2h
 rows:

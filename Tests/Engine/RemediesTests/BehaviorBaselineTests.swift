@@ -1,4 +1,5 @@
 import LabEngine
+import Primitives
 import ProgressGraph
 import Results
 import Testing
@@ -87,6 +88,37 @@ import Testing
     let text = ledger("{write: stock, add: -1}, {effect: debit}", rows)
     let found = try changes(of: text, replacing: "add: -1", with: "add: -1, from: [\(stock)], else: [{stop: gone}]")
     #expect(found.isEmpty == isAllowed)
+  }
+
+  @Test(arguments: [("", true), (", {effect: ship}", false)])
+  func `a guard against overselling excuses only the request that it refuses`(rest: String, drops: Bool) throws {
+    let text = """
+      rows: {stock: {by: product_id, range: [0, 1], initial: 1}}
+      nodes:
+        web: {kind: client, do: [{call: shop}]}
+        shop: {do: [{write: stock, add: -1}, {effect: ship}]}
+      """
+    let graph = try #require(load(text).graph)
+    let guarded = text.replacing("-1}, {effect: ship}", with: "-1, from: [1], else: [{stop: sold_out}]}" + rest)
+    var pair = NamedLoad(graph.usualLoad(sharing: [], starts: []), in: graph)
+    (pair.count, pair.every, pair.same) = (2, .seconds(1), ["product_id"])
+    let runs = try [graph, try #require(load(guarded).graph)].map { design in
+      let run = CalmRunner(design, original: graph, seed: 1).run(pair, along: [], mostSteps: 1_000) { .goOn }
+      return try #require(run).behavior
+    }
+    let found = runs[0].changedWork(in: runs[1], shared: []) { _ in false }
+    #expect(found == (drops ? [.dropsWork(effect: "ship", shared: [])] : []))
+  }
+
+  @Test func `work that is stuck does not excuse dropping other work`() throws {
+    let text = """
+      channels: {jobs: {kind: queue}}
+      nodes:
+        web: {kind: client, do: [{send: jobs}]}
+        flow: {trigger: jobs, work: durable, do: [{effect: mail}, {wait: approved}, {signal: approved}]}
+      """
+    let found = try changes(of: text, replacing: "{effect: mail}, ", with: "")
+    #expect(found == [.dropsWork(effect: "mail", shared: [])])
   }
 
   private let shop = """

@@ -12,26 +12,41 @@ extension ObservedBehavior {
 
   /// - Parameter mayBeSkipped: whether the file lets the second request go without this work.
   func changedWork(in edited: Self, shared: [String], mayBeSkipped: (Work) -> Bool) -> [BehaviorChange] {
-    // The original sold more than it had, so the work that a guard now refuses was never owed.
-    let wasOversold = edited.exhaustedCounters.contains { counter in
-      anomalies.contains { $0.code == .state && $0.subject.hasPrefix(counter + "=") }
-    }
-    guard !wasOversold else { return [] }
-    let goesWrong = isDisturbed || anomalies.contains { $0.code != .dup }
-    return work.compactMap { before in
+    let refused = oversoldRequests(in: edited)
+    let editedWork = (edited.work + edited.transitions).compactMap { $0.excluding(requests: refused) }
+    return work.compactMap { $0.excluding(requests: refused) }.compactMap { before in
       let dropped = BehaviorChange.dropsWork(effect: before.name, shared: shared)
-      guard let after = (edited.work + edited.transitions).first(where: { $0.name == before.name }) else {
-        return goesWrong ? nil : dropped
+      guard let after = editedWork.first(where: { $0.name == before.name }) else {
+        return refused.isEmpty && mayHaveUnwantedWork ? nil : dropped
       }
-      if after.roots.count < before.roots.count { return mayBeSkipped(before) ? nil : dropped }
+      if after.shares.count < before.shares.count { return mayBeSkipped(before) ? nil : dropped }
       let isDuplicate = anomalies.contains { [.dup, .stale].contains($0.code) && $0.subject == before.name }
       let isRepeated = redeliversRefusal || isDuplicate && !before.isCalledTwice
       if after.count < before.count { return isDisturbed || isRepeated ? nil : dropped }
       let isStillWork = edited.work.contains { $0.name == before.name }
-      let repeatsMore = redeliversRefusal && isComplete && after.roots.count == before.roots.count
+      let repeatsMore = redeliversRefusal && isComplete && after.shares.count == before.shares.count
       return after.count > before.count && (isSound || repeatsMore) && isStillWork
         ? .addsWork(effect: before.name) : nil
     }
+  }
+
+  /// Work that is only missing, late or repeated is no reason for an effect to vanish.
+  private var mayHaveUnwantedWork: Bool {
+    isDisturbed
+      || anomalies.contains { anomaly in
+        switch anomaly.code {
+        case .diverge, .orphan, .partial, .saga, .stale, .state: true
+        case .lost, .ooo, .overload, .parked, .stuck: hasFailedRequest
+        case .dup: false
+        }
+      }
+  }
+
+  /// The requests that a guard now refuses where the original sold more than it had. Their work was never owed.
+  private func oversoldRequests(in edited: Self) -> [Int] {
+    edited.refusals.filter { refusal in
+      anomalies.contains { $0.code == .state && $0.subject.hasPrefix(refusal.counter + "=") }
+    }.map(\.request)
   }
 
   func changedAnswers(in edited: Self) -> [BehaviorChange] {
@@ -49,6 +64,15 @@ extension ObservedBehavior {
       let changed = zip(before.answers, after).first { !$0.isKept(by: $1) }
       return changed.map { .changesAnswer(caller: before.caller, before: $0.words, after: $1.words) }
     }
+  }
+}
+
+extension ObservedBehavior.Work {
+  /// Nil if no other request did this work.
+  fileprivate func excluding(requests: [Int]) -> Self? {
+    var rest = self
+    rest.shares.removeAll { requests.contains(RootNumber($0.root).ordinal) }
+    return rest.shares.isEmpty ? nil : rest
   }
 }
 

@@ -12,10 +12,12 @@ struct ObservedBehavior {
   struct Work {
     let name: String
     var steps: [StepID] = []
-    var roots: [UInt64] = []
-    var count = 0
+    /// How often each request or firing of a timer did it.
+    var shares: [(root: UInt64, count: Int)] = []
     /// True if one handler has several calls for it, each of which is meant to take effect.
     var isCalledTwice = false
+
+    var count: Int { shares.reduce(0) { $0 + $1.count } }
   }
 
   enum Answer: Hashable {
@@ -38,8 +40,8 @@ struct ObservedBehavior {
   /// They are bookkeeping, but an edit can turn a plain write into one.
   private(set) var transitions: [Work] = []
   private(set) var exchanges: [Exchange] = []
-  /// The counters at which a guard has refused a write.
-  private(set) var exhaustedCounters: [String] = []
+  /// The writes that the guard of a counter has refused.
+  private(set) var refusals: [(counter: String, request: Int)] = []
   private(set) var endOfWork = SimInstant.start
   /// True if something timed out, expired or failed in a way that can be retried, or the run did not end.
   private(set) var isDisturbed: Bool
@@ -51,6 +53,8 @@ struct ObservedBehavior {
   /// By root: the node at which it started, and its latest `fail`. For lookup only.
   private var origins: [UInt64: NodeID] = [:]
   private var errors: [UInt64: String] = [:]
+
+  var hasFailedRequest: Bool { !errors.isEmpty }
 
   /// An edit can change how often a sweep fires before the run rests, so further firings are not counted.
   private static let mostFirings = 2
@@ -98,19 +102,20 @@ struct ObservedBehavior {
   private static func count(_ name: String, at step: StepID, for root: UInt64, in all: inout [Work]) {
     let position = all.firstIndex { $0.name == name } ?? all.count
     if position == all.count { all.append(Work(name: name)) }
-    if !all[position].roots.contains(root) {
-      if case .tick = RootNumber(root), all[position].roots.count >= mostFirings { return }
-      all[position].roots.append(root)
+    if let share = all[position].shares.firstIndex(where: { $0.root == root }) {
+      all[position].shares[share].count += 1
+    } else {
+      if case .tick = RootNumber(root), all[position].shares.count >= mostFirings { return }
+      all[position].shares.append((root, 1))
     }
     if !all[position].steps.contains(step) { all[position].steps.append(step) }
-    all[position].count += 1
   }
 
   private mutating func noteRefusal(in observation: WorkObservation, _ graph: Graph) {
     guard case .row(let event) = observation, event.outcome == .refused, case .add = graph[event.step].row?.change,
       let row = graph[event.step].rowName
     else { return }
-    exhaustedCounters.append(graph[row])
+    refusals.append((graph[row], RootNumber(event.unit.root).ordinal))
   }
 
   private mutating func noteAnswer(in observation: WorkObservation, _ graph: Graph) {

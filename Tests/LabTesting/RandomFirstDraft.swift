@@ -1,6 +1,6 @@
 import Primitives
 
-/// A design of two to four nodes as somebody would first write it, so most of them fail their check.
+/// A first draft of two to four nodes, so most of them fail their check.
 ///
 /// Each tempts a remedy to change what it does: `account_id` looks like a key but is shared by many requests, and
 /// guards, choices and error branches decide what the caller is told.

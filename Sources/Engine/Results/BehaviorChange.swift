@@ -30,7 +30,8 @@ public enum BehaviorChange: Hashable, Codable, Sendable {
     case .addsWork(let effect): return "`\(effect)` happens more often without a fault"
     case .changesAnswer(let caller, let before, let after): return "`\(caller)` gets \(after) in place of \(before)"
     case .disablesSteps(let steps):
-      return "no run reaches \(Text.enumerated(steps.map { "`\($0.label)` of `\($0.handler)`" }, limit: 3)) any more"
+      let names = Text.enumerated(steps.map { "`\($0.label)` of `\($0.handler)`" }, limit: 3)
+      return "the runs tried no longer reach \(names)"
     case .notCompared: return "a run without faults is too long to show that the same work is done"
     }
   }

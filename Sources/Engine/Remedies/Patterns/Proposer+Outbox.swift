@@ -184,7 +184,7 @@ extension Proposer {
   // MARK: Parts of a proposal
 
   /// The operations that move the end of a list to a new consumer, and the `send` that they leave. A reply among these
-  /// steps stays, after the `send`. Nil if somebody depends on their outcome.
+  /// steps stays, after the `send`. Nil if a caller depends on their outcome.
   private func handoff(of rest: [StepID], queueSuffix: String) -> ([Change.Operation], Change.Part)? {
     let work = rest.filter { !isReply($0) }
     guard let first = work.first, let last = work.last else { return nil }

@@ -15,7 +15,7 @@ extension Proposer {
   /// The fields to try as an idempotency key: one by which the file already deduplicates, or else a placeholder. If
   /// some load shares the former, both are tried.
   var keyFields: [String] {
-    let ids = RequestFields(index).ids(ofRequestsAt: steps)
+    let ids = fields.ids(ofRequestsAt: steps)
     if let own = ids.first(where: namesOneTrigger) { return [graph[own]] }
     // Requests that have an order are different work, although they share its field.
     let unordered = ids.filter { !graph.expectations.ordered.map(\.field).contains($0) }
@@ -28,7 +28,6 @@ extension Proposer {
 
   /// A name for the id of a request, which no field has that requests can share.
   private var placeholderKey: String {
-    let fields = RequestFields(index)
     let taken = graph.keyFields.filter { !fields.ids.contains($0) || !namesOneTrigger($0) }.map { graph[$0] }
     // A consumer may get many events about one record.
     let writes = graph.stepIDs.filter { isWrite($0) && graph[graph[$0].handler].channels.isEmpty }
@@ -74,8 +73,7 @@ extension Proposer {
     } else if let shared = countingField(at: id) {
       change.assumption =
         "requests with one `\(clipped(graph[shared]))` are the same work, and the second may be dropped"
-    } else if neededKey(at: id) == nil, let name = index.name(spelled: field), RequestFields(index).groupsRequests(name)
-    {
+    } else if neededKey(at: id) == nil, let name = index.name(spelled: field), fields.groupsRequests(name) {
       change.assumption = "no two requests have the same `\(clipped(field))`, and the receiver drops a repeated key"
     } else if case .effect = graph[id].verb {
       change.assumption = "the receiver of a keyed `effect` drops a repeat"
@@ -169,7 +167,6 @@ extension Proposer {
     guard let effect = graph[id].verb.ownEffect, let field = countingField(at: id), graph.itemField(field) == nil,
       let entry = plainEntry(of: effect)
     else { return nil }
-    let fields = RequestFields(index)
     let ownKey = graph[id].verb.key.flatMap { graph.isFresh($0) ? nil : $0 }
     let isCountedByID = ownKey.map { $0 == field } ?? fields.ids(ofRequestsAt: [id]).contains(field)
     guard !isCountedByID, !fields.usesUpRow(by: field, at: id) else { return nil }

@@ -15,6 +15,7 @@ final class Proposer: ChangeSource {
   /// The design's coupling analysis. Lazy, because it takes quadratic time and most remedies do not need it.
   lazy var coupling = RuleMetrics(graph)
   lazy var itemScopes = ItemScopes(index)
+  lazy var fields = RequestFields(index)
   private lazy var flow = index.flow()
   private lazy var reversedFlow = flow.reversed
   /// The nodes suspected of causing the defect, most likely first. `channels` lists the suspected channels.

@@ -169,12 +169,11 @@ final class CheckGoal: Goal {
   private func disabledSteps(in trial: CheckTrial) -> [BehaviorChange] {
     guard let reference, reference.draft.key != trial.draft.key, extent == .whole,
       trial.report.search?.isComplete == true,
-      let unreached = trial.report.coverage?.unreachedSteps(of: trial.draft.graph), !unreached.isEmpty,
+      trial.report.coverage?.unreachedSteps(of: trial.draft.graph).isEmpty == false,
       let coverage = reference.coverage ?? wholly(reference.draft)?.report.coverage
     else { return [] }
     self.reference?.coverage = coverage
-    let before = coverage.unreachedSteps(of: reference.draft.graph)
-    return reference.behavior.disabledSteps(in: trial.draft, unreached: unreached, before: before)
+    return missedSteps(in: trial)
   }
 
   // MARK: Checks

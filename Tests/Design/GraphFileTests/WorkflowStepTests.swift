@@ -29,6 +29,11 @@ import Testing
     #expect(errors.first?.hint?.contains(help) == true, "\(messages(errors))")
   }
 
+  @Test(arguments: [("10s", "10s"), ("1s..2s", "1s..2s"), ("10s, takes: 1s", "1s"), ("render", "0s")])
+  func `a duration as the name of a compute step is the time that it takes`(written: String, takes: String) throws {
+    #expect(try read("{compute: \(written)}").steps[0].verb == read("{compute: work, takes: \(takes)}").steps[0].verb)
+  }
+
   @Test(arguments: [
     ("{on_error: [{effect: b}], do: [{effect: a}]}", "do"),
     ("{on_error: {busy: [{effect: b}]}, is: {ok: [{effect: a}]}, call: desk}", "desk"),

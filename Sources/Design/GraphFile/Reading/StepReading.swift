@@ -106,7 +106,7 @@ extension GraphAssembly {
   private mutating func meaning(_ verb: Pair, _ item: Item, _ id: StepID, _ handler: HandlerID) -> Verb? {
     let value = verb.value
     switch verb.name {
-    case "compute": return .compute(takes: item["takes"]?.latency ?? .immediately)
+    case "compute": return .compute(takes: (item["takes"] ?? value).latency ?? .immediately)
     case "call": return call(value, item, id, handler).map { .call($0) }
     case "send": return send(value, item)
     case "publish": return publish(value, item)
@@ -186,9 +186,11 @@ extension GraphAssembly {
     // A node whose own mistake is reported has no handlers, through no fault of its callers.
     if node.handlers.isEmpty { return }
     guard let method else {
-      let candidates = names.prefix(4).map { "`\(node.name).\($0)`" }.joined(separator: ", ")
+      let callable = node.handlers.filter { graph[$0].triggers.contains(.rpc) }.compactMap { graph[$0].name }
+      let candidates = (callable.isEmpty ? names : callable).prefix(4).map { "`\(node.name).\($0)`" }
       findings.error(
-        .unknownHandler, at: value, "`\(shortened(node.name))` has named handlers: say which one", hint: candidates)
+        .unknownHandler, at: value, "`\(shortened(node.name))` has named handlers: say which one",
+        hint: candidates.joined(separator: ", "))
       return
     }
     if names.isEmpty {

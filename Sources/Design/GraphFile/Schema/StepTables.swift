@@ -28,7 +28,7 @@ enum StepTables {
     .init("call", .anyName, "An RPC: `node` or `node.handler`."), DeliveryTables.retries + callKeys)
 
   private static let messages: [Variant] = [
-    verb(.init("compute", .anyName, "Local work."), [takes]),
+    verb(.init("compute", .anyName, "Local work. A name that is a duration is also its `takes`."), [takes]),
     call,
     verb(
       .init("send", .anyName, "A command on a queue."),

@@ -34,7 +34,7 @@ struct ObserveCommand: ParsableCommand {
   @Flag(help: "Promise that nothing was sampled and every exporter was flushed, so that a missing span is a finding.")
   var complete = false
 
-  @Option(help: ArgumentHelp("Report only on the trigger of this trace.", valueName: "id"), transform: Self.parseTrace)
+  @Option(help: ArgumentHelp("Report only on the request of this trace.", valueName: "id"), transform: Self.parseTrace)
   var trace: TraceID?
 
   @Option(

@@ -6,10 +6,10 @@ import Text
 
 /// The `--same` and `--start` options: the fields that have one value in all requests of a run, and where they enter.
 struct SharingOption: ParsableArguments {
-  @Option(help: ArgumentHelp("Let the triggers share this field, and no other. Repeatable.", valueName: "field"))
+  @Option(help: ArgumentHelp("Let the requests share this field, and no other. Repeatable.", valueName: "field"))
   var same: [String] = []
 
-  @Option(help: ArgumentHelp("Send the triggers to this entry point. Repeatable.", valueName: "entry"))
+  @Option(help: ArgumentHelp("Send the requests to this entry point. Repeatable.", valueName: "entry"))
   var start: [String] = []
 
   var isEmpty: Bool { same.isEmpty && start.isEmpty }

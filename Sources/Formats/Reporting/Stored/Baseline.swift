@@ -158,7 +158,7 @@ public struct Baseline: Equatable, Codable, Sendable {
       if let place = places[entry.file] {
         guard report.graphs[place].hasLooked(for: entry), entry.mayBeAbsent != true else { continue }
         report.graphs[place].findings.append(
-          finding(on: entry, "this check does not find it any more: \(entry.code), \(entry.message)"))
+          finding(on: entry, "this entry of the baseline is fixed, or has changed: \(entry.code), \(entry.message)"))
       } else if missing.contains(entry.file), !report.graphs.isEmpty {
         report.graphs[report.graphs.count - 1].findings.append(
           finding(on: entry, "there is no \(entry.file) any more, and the baseline still excuses its \(entry.code)"))

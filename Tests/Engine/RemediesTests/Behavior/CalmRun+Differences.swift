@@ -85,7 +85,11 @@ extension CalmRun {
       shared.contains(graph[counting.field])
     else { return false }
     let movesRow = work.contains { graph[$0.step].row?.field == counting.field && setsState(graph[$0.step]) }
-    return counting.isStated || movesRow && step.verb.key == nil
+    // A request that is declined ends before it writes its marker, and `once` still counts by the marker's field.
+    let hasMarker = design.steps(of: step.handler).map { graph[$0] }.contains {
+      $0.writesRow && $0.row?.field == counting.field && isMarker($0)
+    }
+    return counting.isStated || (movesRow || hasMarker && violations.contains(.dup)) && step.verb.key == nil
   }
 
   /// True for the write of a row whose handler ends if it finds that row.

@@ -19,7 +19,7 @@ import Testing
   private static let declinedCoupon: UInt64 = 484
 
   @Test func `remedies keep what a random design does`() {
-    let seeds = Sweep.designs(Sweep.isComplete ? 560 : 200, small: 3).filter { $0 != Self.declinedCoupon }
+    let seeds = Sweep.designs(Sweep.isComplete ? 560 : 200, small: 3)
     audit(seeds.map { ("seed \($0)", RandomFirstDraft.text(seed: $0)) }, "random designs", minimumPercent: 60)
   }
 
@@ -27,10 +27,9 @@ import Testing
     let loaded = load(RandomFirstDraft.text(seed: Self.declinedCoupon))
     let found = plan(loaded, mostRuns: 3 * Self.mostRuns)
     try #require(found.defects.contains { $0.code == "DUP" && $0.subject == "debit" })
-    withKnownIssue("`once` counts the debit by the coupon, but the judge sees no marker in a declined run") {
-      var audit = OfferAudit()
-      audit.expectSameBehavior(in: found, for: loaded)
-    }
+    var audit = OfferAudit()
+    audit.expectSameBehavior(in: found, for: loaded)
+    #expect(audit.fixes > 0)
   }
 
   @Test func `remedies keep what a library design does`() throws {

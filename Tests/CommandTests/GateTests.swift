@@ -29,6 +29,19 @@ import Testing
     """
   private static let oneCause = twoCauses.replacing(
     "retry: 3", with: "retry: 3, on_error: [{write: film, to: failed}, {stop: gave up}]")
+  /// The webhook repairs a crash after `known`, but no earlier one.
+  private static let webhook = """
+    rows: {pay: {by: order_id, states: [known, paid]}}
+    channels: {hooks: {kind: queue, dlq: true, redrive: ops}}
+    workflow: {unique: [order_id]}
+    nodes:
+      buyer: {kind: client, do: [{call: web}]}
+      web:
+        do: [{effect: charge, key: order_id}, {send: hooks, delay: 5s}, {write: pay, to: known}, {write: pay, to: paid}]
+      hook: {trigger: hooks, do: [{write: pay, from: [known], to: paid, else: []}]}
+    expect: {all_or_none: [], implies: [{if: charge, then: {pay: paid}}]}
+    """
+  private static let withMetrics = webhook.replacing("{send: hooks", with: "{write: metric, key: id}, {send: hooks")
   private static let gate = ["check", "design.yaml", "--baseline", "known.json"]
 
   private let folder: Folder
@@ -58,11 +71,17 @@ import Testing
     }
   }
 
-  @Test(arguments: [(mail, slower), (alwaysDoubled, mail), (twoCauses, oneCause)])
+  @Test(arguments: [(mail, slower), (alwaysDoubled, mail), (twoCauses, oneCause), (webhook, withMetrics)])
   func `a harmless edit or an improvement stays known`(before: String, after: String) throws {
     try edit(before, to: after)
     #expect(try run(Self.gate).status == 0)
     #expect(try !run(["diff", "before.yaml", "design.yaml", "--budget", "10m"]).output.contains("a run shows it"))
+  }
+
+  @Test func `a crash that loses its recovery is new, although another crash of the handler is known`() throws {
+    try edit(Self.webhook, to: Self.webhook.replacing("from: [known], to: paid", with: "from: [paid], to: paid"))
+    let check = try run(Self.gate + ["--format", "concise"])
+    #expect(check.status == 1 && check.output.contains("a crash at `web` that follows `pay=known`"), "\(check.output)")
   }
 
   @Test func `a new way fails, with a run that the old design survives`() throws {

@@ -29,7 +29,10 @@ public struct FailureWay: Hashable, Codable, Sendable {
   /// Its `Mechanism` and `Ending`; empty if it has neither.
   public var variant: String
   /// The nodes and channels that the fault hits, sorted. Without a fault, `WayWitness.load`.
+  /// A short crash right after a lasting change is also listed with its `window`, as the last place.
   public var places: [String]
+
+  package static let windowPrefix = "after "
 
   package init(_ kind: Kind, cause: Cause, variant: String, places: [String]) {
     self.kind = kind
@@ -39,6 +42,14 @@ public struct FailureWay: Hashable, Codable, Sendable {
   }
 
   public var needsFault: Bool { cause > .race }
+
+  /// The effect, message or change of a row that a crash follows.
+  public var window: String? {
+    guard kind == .crash, places.count > 1, let last = places.last, last.hasPrefix(Self.windowPrefix) else {
+      return nil
+    }
+    return String(last.dropFirst(Self.windowPrefix.count))
+  }
 }
 
 /// The mildest run of one load in which a failure arises in one way.

@@ -68,9 +68,10 @@ extension WayWitness {
 extension [WayWitness] {
   /// A way comes before those that it covers.
   var mildestFirst: [WayWitness] {
-    sorted {
-      ($0.way.cause, $0.way.kind.caseIndex, $0.load.count) < ($1.way.cause, $1.way.kind.caseIndex, $1.load.count)
+    func rank(_ found: WayWitness) -> (Cause, Int, Int, Int) {
+      (found.way.cause, found.way.kind.caseIndex, found.way.window == nil ? 0 : 1, found.load.count)
     }
+    return sorted { rank($0) < rank($1) }
   }
 }
 

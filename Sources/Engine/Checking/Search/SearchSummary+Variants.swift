@@ -20,7 +20,7 @@ extension SearchSummary {
   /// - Parameter areSymmetric: true where representatives stand for the other parts, whose places are then left out.
   func ways(of things: [SearchTally.Thing], in tally: SearchTally, areSymmetric: Bool) -> [FoundRun<WayWitness>] {
     guard options.notesWays else { return [] }
-    return tally.ways(of: things, in: graph).map { found in
+    return tally.ways(of: things, in: graph).compactMap { found in
       let finding = found.finding
       var run = RunSpecification(
         finding.faults, choices: finding.choices, same: finding.same, starts: finding.starts, in: graph)
@@ -30,6 +30,13 @@ extension SearchSummary {
       var way = FailureWay(found.kind, cause: run.faults.cause, variant: variant, places: load)
       if way.needsFault { way.places = areSymmetric ? [] : found.targets.map(graph.owner).withoutRepeats.sorted() }
       if way.needsFault, areSymmetric { way.kind = .anyFault }
+      if let step = found.window {
+        // Only the short crashes are tried after every step.
+        guard way.kind == .crash, way.cause == .shortFault, let change = graph.lastingChange(at: step) else {
+          return nil
+        }
+        way.places.append(FailureWay.windowPrefix + change)
+      }
       return FoundRun(
         key: "\(way.kind.rawValue) \(way.places) \(variant) \(load)", standing: finding.standing,
         value: WayWitness(way, load: load, run: run, steps: finding.steps))
@@ -67,6 +74,20 @@ extension SearchSummary {
       for sibling in siblings { listed[sibling].ending = nil }
     }
     return listed
+  }
+}
+
+extension Graph {
+  /// Names a step by what it changes, since its label shifts when a step is added. Baselines store these words.
+  /// Nil for a step that harmless edits add, such as a read or a write that decides nothing.
+  fileprivate func lastingChange(at id: StepID) -> String? {
+    let step = self[id]
+    if let channel = step.verb.output { return self[channel].name }
+    if case .effect(let name, _) = step.verb { return self[name] }
+    if case .transaction(let steps, _) = step.verb { return steps.compactMap(lastingChange).min() }
+    guard step.writesRow, let name = step.rowName else { return nil }
+    guard case .set(let state) = step.row?.change, let row = step.row?.declared else { return self[name] }
+    return "\(self[name])=\(rows[row].name(of: state))"
   }
 }
 

@@ -1,5 +1,5 @@
 import LabEngine
-import Primitives
+package import Primitives
 package import ProgressGraph
 import Properties
 package import Results
@@ -75,8 +75,18 @@ extension SearchTally.Finding {
 }
 
 extension SearchTally.Way {
+  /// A crash also counts by its step, or one known window of a handler would hide that another lost its recovery.
+  ///
   /// - Parameter run: has at most one fault.
-  init(_ variant: SearchTally.Variant, in run: SearchTally.Run, _ graph: Graph) {
+  static func all(of variant: SearchTally.Variant, in run: SearchTally.Run, _ graph: Graph) -> [Self] {
+    let way = Self(variant, in: run, graph)
+    guard way.kind == .crash, case .after(.step(let step)) = run.faults.first?.point else { return [way] }
+    var atStep = way
+    atStep.window = step
+    return [way, atStep]
+  }
+
+  private init(_ variant: SearchTally.Variant, in run: SearchTally.Run, _ graph: Graph) {
     self.variant = variant
     branches = run.faults.isEmpty ? run.branches : []
     load = run.way / SearchTally.Place.pathsPerLoad
@@ -113,6 +123,7 @@ package struct FoundWay {
   package let targets: [FaultTarget]
   /// Of a run without faults, the branches on which every such run fails. Empty if they all fail.
   package let branches: [String]
+  package let window: StepID?
 }
 
 extension SearchTally {
@@ -121,7 +132,9 @@ extension SearchTally {
       func isCertain(on branch: TakenBranch?) -> Bool { certain[way.load]?[branch]?.contains(finding.thing) == true }
       let isAlways = way.kind == .noFault && isCertain(on: nil)
       let branches = isAlways ? [] : way.branches.filter(isCertain).compactMap { $0.name(in: graph) }
-      return FoundWay(finding: finding, kind: isAlways ? .always : way.kind, targets: way.places, branches: branches)
+      return FoundWay(
+        finding: finding, kind: isAlways ? .always : way.kind, targets: way.places, branches: branches,
+        window: way.window)
     }
   }
 }

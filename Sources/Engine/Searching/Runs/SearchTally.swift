@@ -76,6 +76,8 @@ package struct SearchTally: Sendable {
     let places: [FaultTarget]
     /// As `Run.branches`.
     let branches: [TakenBranch]
+    /// The step that a crash follows, if this way stands only for that crash.
+    var window: StepID?
   }
 
   /// An anomaly that the design could have avoided, and the tolerance that accepted it in some run, if any.
@@ -259,7 +261,8 @@ package struct SearchTally: Sendable {
       guard finding.standing.faults <= 1 else { continue }
       let variant = Variant(thing: finding.thing, mechanism: mechanism, ending: finding.ending)
       if finding.anomaly != nil { keep(finding, as: variant) }
-      if run.path == nil, !run.isRandom { ways.keep(finding, for: Way(variant, in: run, graph), finding.standing) }
+      guard run.path == nil, !run.isRandom else { continue }
+      for way in Way.all(of: variant, in: run, graph) { ways.keep(finding, for: way, finding.standing) }
     }
     let standing = Standing(run)
     for violation in run.judgement.excused {

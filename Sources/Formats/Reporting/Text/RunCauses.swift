@@ -38,7 +38,7 @@ extension ViolationReport {
 
   private var fieldWords: String? {
     guard let same else { return nil }
-    if same.isEmpty { return "with a single trigger" }
+    if same.isEmpty { return "with a single request" }
     return "the triggers share only \(enumerated(same.map { "`\(clipped($0))`" }))"
   }
 }

@@ -74,6 +74,23 @@ import Testing
     #expect(guarded.passes && !guarded.text.contains("assumes"))
   }
 
+  @Test func `a guard that accepts every state is assumed to be enough, and is never advised`() throws {
+    let design = """
+      rows: {ticket: {by: id, states: [open, cancelled], initial: open}}
+      nodes:
+        user: {kind: client, handlers: {edit: [{call: desk.edit}], cancel: [{call: desk.cancel}]}}
+        desk:
+          concurrency: 2
+          handlers:
+            edit: [{read: ticket, is: {cancelled: [{stop: late}]}}, {write: ticket, to: open}]
+            cancel: [{read: ticket, is: {cancelled: [{stop: late}]}}, {write: ticket, to: cancelled}]
+      """
+    let blind = try check(design)
+    #expect(!blind.passes && !blind.text.contains("from: [open, cancelled]"), "\(blind.text)")
+    let wide = try check(design.replacing("to: ", with: "from: [open, cancelled], to: "))
+    #expect(wide.text.contains("a lost update of `ticket` does no harm"), "\(wide.text)")
+  }
+
   @Test func `a workflow that passes only with named starts says so`() throws {
     let design = """
       max_outage: 1h

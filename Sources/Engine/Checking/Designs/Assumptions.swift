@@ -11,7 +11,7 @@ extension Graph {
     let ofKeys = [uniqueAssumption, keyAssumption, secondStartAssumption]
     let others = [
       answerAssumption, responseTimeAssumption, isolationAssumption, freshReadAssumption, delayAssumption,
-      relayAssumption, markerAssumption,
+      relayAssumption, markerAssumption, updateAssumption,
     ]
     return (ofKeys + others).compactMap(\.self) + senderAssumptions + assumptionsAboutNodes
   }
@@ -102,6 +102,21 @@ extension Graph {
     guard database == nil else { return words }
     let difference = levels.contains(.repeatableRead) ? "does not abort the second writer" : "locks differently"
     return "\(words) (MySQL \(difference): for that, add `database: mysql`)"
+  }
+
+  /// A write with `from` is never stale, even if it lists every state and so tests only that the row exists.
+  private var updateAssumption: String? {
+    let updates = steps.enumerated().filter { position, write in
+      guard let access = write.row, case .set = access.change, !access.isConditional, let accepted = access.states,
+        let states = access.declared.map({ rows[$0].values.filter { $0 != .missing } }), states.count > 1,
+        states.allSatisfy(accepted.contains)
+      else { return false }
+      return steps[..<position].contains {
+        $0.handler == write.handler && $0.readsRow && $0.rowName == write.rowName && $0.row?.locks == false
+      }
+    }
+    let names = updates.compactMap(\.element.rowName).map { self[$0] }
+    return names.isEmpty ? nil : "a lost update of \(list(names)) does no harm, since its `from` accepts every state"
   }
 
   private var freshReadAssumption: String? {

@@ -58,7 +58,7 @@ extension Proposer {
     let row = graph.rows[position]
     let final = graph.expectations.ends.first { $0.row == position }?.states ?? []
     let known = kind == .known ? knownStates(before: write) : nil
-    let sources =
+    let candidates =
       known
       ?? row.values.filter { state in
         let next = access.state(after: state)
@@ -66,10 +66,18 @@ extension Proposer {
         guard state != .missing else { return row.initial == .missing }
         return !final.contains(state) && (kind == .notFinal || state < next)
       }
-    // A write that changes nothing from any of them would only switch the step off.
-    guard sources.contains(where: { access.state(after: $0) != $0 }), sources.count < row.values.count else {
-      return nil
+    // A write with `from` is never stale. So a guard that accepts every state, or one that the handler's own read
+    // refuses, would hide a lost update and not prevent it.
+    let guards = coupling.wiring.guards
+    let reads = guards.rewrites(in: graph[write].handler).filter { $0.write == write }.map(\.read)
+    let own = knownStates(before: write) ?? []
+    let sources = candidates.filter { state in
+      own.contains(state) || !reads.contains { guards.skips(write, if: $0, finds: state) }
     }
+    let refused = row.values.filter { !sources.contains($0) }
+    let decides = reads.isEmpty ? !refused.isEmpty : refused.contains { $0 != .missing }
+    // A write that changes nothing from any of them would only switch the step off.
+    guard decides, sources.contains(where: { access.state(after: $0) != $0 }) else { return nil }
     let part = graph.part(write)
     let from = Change.Operation.set(part, "from", .list(sources.map(row.value)))
     return Change(

@@ -79,6 +79,8 @@ public struct ClaimMismatch: Equatable, Codable, Sendable {
   /// The name and the actual count, for an entry of `effects`.
   public private(set) var effect: String?
   public private(set) var count: Int?
+  /// True if the claim has repeats of an effect, and the run has it once for each request.
+  public private(set) var lacksOnlyRepeats = false
 
   /// Nil if the claim holds.
   package init?(_ claim: Scenario.Claim, _ judgement: Judgement, in graph: Graph) {
@@ -87,6 +89,9 @@ public struct ClaimMismatch: Equatable, Codable, Sendable {
     key = claim.key
     declared = claim.text(in: graph)
     actual = fact.text(in: graph)
+    if case .effect(_, let claimed) = claim, case .effect(_, let seen) = fact {
+      lacksOnlyRepeats = seen < claimed && seen == judgement.requests.reduce(0) { $0 + $1.count }
+    }
     guard case .effect(let name, let applied) = fact else { return }
     effect = graph[name]
     count = applied

@@ -29,8 +29,10 @@ extension Draft {
   ///   - kept: the indices of waivers to keep, used or not.
   ///   - failing: the sources of remaining defects. A new `outcome` would declare their failure.
   func settled(by report: GraphReport, keeping kept: [Int], except failing: [Defect.Source]) -> Draft {
-    let outcomes = report.scenarios.filter { $0.expected != nil && $0.expected != $0.outcome }
-      .filter { !failing.contains(.scenario($0.name)) }.flatMap(\.updates)
+    let outcomes = report.scenarios.filter {
+      $0.expected != nil && $0.expected != $0.outcome || $0.describesFixedFailure
+    }
+    .filter { !failing.contains(.scenario($0.name)) }.flatMap(\.updates)
     let idle = idleWaivers(in: report).filter { !kept.contains($0) }
     let waivers: [Change.Operation] =
       idle.count == graph.waivers.count && !idle.isEmpty
@@ -58,7 +60,12 @@ extension Draft {
 extension ScenarioReport {
   /// True if its `outcome` lists an anomaly that is gone. Its `result` and `effects` then described that failure, and
   /// follow the fix. Those of any other scenario are requirements.
-  var describesFixedFailure: Bool { expected?.allSatisfy(outcome.contains) == false }
+  var describesFixedFailure: Bool {
+    guard let expected else { return false }
+    // `DUP` stays in the outcome while any other effect is still repeated.
+    let lostRepeats = expected.contains(.dup) && !mismatches.isEmpty && mismatches.allSatisfy(\.lacksOnlyRepeats)
+    return lostRepeats || !expected.allSatisfy(outcome.contains)
+  }
 
   /// The edits that make the scenario say what its run shows.
   fileprivate var updates: [Change.Operation] {

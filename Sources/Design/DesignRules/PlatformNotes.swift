@@ -3,7 +3,8 @@ import GraphFile
 import Primitives
 import ProgressGraph
 
-/// Notes (HW907) on settings that may be wrong, depending on unstated requirements (docs/repositories.md#notes).
+/// Notes (HW907) on settings that may be wrong, depending on unstated requirements
+/// (docs/repositories-reference.md#notes).
 extension ImportedDesign {
   /// The notes on doubtful settings; empty if an overlay file states requirements, which are then checked instead.
   public var notes: [Finding] {

@@ -15,7 +15,7 @@ public struct RowState: Hashable, Comparable, Fingerprintable, Sendable {
   public func feed(into fingerprinter: inout Fingerprinter) { fingerprinter.feed(Int(raw)) }
 }
 
-/// A row under `rows`, in the shared database or in one node (docs/graph-file.md#rows-with-states).
+/// A row under `rows`, in the shared database or in one node (docs/rows.md#rows-with-states).
 public struct DeclaredRow: Hashable, Sendable {
   /// So that a set of rows fits into a `RowSet`.
   public static let most = 64
@@ -73,14 +73,14 @@ public struct RowSet: OptionSet, Hashable, Sendable {
   public func has(_ row: Int) -> Bool { rawValue >> UInt64(row) & 1 == 1 }
 }
 
-/// The isolation level of a `tx` (docs/runtime.md#isolation).
+/// The isolation level of a `tx` (docs/rows.md#isolation).
 public enum Isolation: String, CaseIterable, Sendable {
   case readCommitted = "read_committed"
   case repeatableRead = "repeatable_read"
   case serializable
 }
 
-/// The database whose locks and isolation levels the rows have (docs/runtime.md#isolation).
+/// The database whose locks and isolation levels the rows have (docs/rows.md#isolation).
 public enum Database: String, CaseIterable, Sendable {
   case postgresql, mysql
 

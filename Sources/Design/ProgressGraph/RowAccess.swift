@@ -1,6 +1,6 @@
 public import Primitives
 
-/// The access of a `read` or a `write` to a row of its node's database (docs/runtime.md#rows).
+/// The access of a `read` or a `write` to a row of its node's database (docs/rows.md#rows).
 ///
 /// The row is identified by the name after the verb, and by the request's value of `field`. Only a declared row has a
 /// value, and is shared between nodes. A `scan` is a read with a `visit`.

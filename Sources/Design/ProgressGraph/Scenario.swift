@@ -116,7 +116,7 @@ public enum FaultLink: Hashable, Sendable {
   case channel(ChannelID)
 }
 
-/// When a fault strikes (docs/graph-file.md#points).
+/// When a fault strikes (docs/faults.md#points).
 public enum FaultPoint: Hashable, Sendable {
   case at(SimInstant)
   case before(Site)

@@ -6,7 +6,7 @@ import Properties
 import Results
 import Searching
 
-/// Finds the longest outage of a place after which a request is still done (docs/pass.md#riding-out-an-outage).
+/// Finds the longest outage of a place after which a request is still done (docs/outages.md#riding-out-an-outage).
 ///
 /// Results are not monotone in the length of an outage, so a limit describes a design and proves nothing.
 struct LimitSearch {

@@ -202,7 +202,7 @@ public struct ViolationReport: Equatable, Codable, Sendable {
   public var choices: ForcedChoices = .none
   public var steps: Int
   /// True for LOST where a caller was told FAIL, truthfully, of work that must complete
-  /// (docs/pass.md#expectations).
+  /// (docs/expectations-reference.md#expectations).
   public var isCleanFailure = false
   /// Of the anomaly in this run. Optional, because stored parts of a check need not have it.
   public var account: AnomalyAccount?

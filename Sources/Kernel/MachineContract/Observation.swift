@@ -239,7 +239,7 @@ public enum ControlEvent: Equatable, Sendable {
   case restarted
 }
 
-/// What an operator does once the faults are over (docs/pass.md#the-recovery).
+/// What an operator does once the faults are over (docs/outages.md#the-recovery).
 public enum RecoveryEvent: Equatable, Sendable {
   case began
   /// No trigger is poison for this node any more, and none of its attempts fails at random.

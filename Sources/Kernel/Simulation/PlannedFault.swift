@@ -50,7 +50,7 @@ public struct PlannedFault<M: Machine>: Sendable {
   }
 }
 
-/// A point of a work unit's life (docs/graph-file.md#points).
+/// A point of a work unit's life (docs/faults.md#points).
 public struct ObservationPattern: Hashable, Sendable {
   public var point: FaultPoint
   /// Nil where it counts at every instance.

@@ -55,7 +55,7 @@ extension Cluster {
   }
 }
 
-/// Races: one piece of work waits while the rest of the run continues (docs/runtime.md#races).
+/// Races: one piece of work waits while the rest of the run continues (docs/rows.md#races).
 ///
 /// A `hold` fault delays work to model different latencies, not a failure. So deadlines are frozen while it lasts,
 /// unless it delays a trigger (a new external request), for which no caller is waiting yet.

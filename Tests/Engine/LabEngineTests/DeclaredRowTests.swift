@@ -10,7 +10,7 @@ import Results
 import Testing
 import Tracing
 
-/// Declared rows, sweeps and isolation, as docs/graph-file.md#rows-with-states describes them.
+/// Declared rows, sweeps and isolation, as docs/rows.md#rows-with-states describes them.
 ///
 /// Method: a design has its fix written into it as `«before|after»`. A check must fail the first version with the
 /// given code, and pass the second.

@@ -6,7 +6,7 @@ import Results
 import Testing
 import Tracing
 
-/// Rows, stored locks and deploys, as docs/graph-file.md and docs/runtime.md#rows describe them.
+/// Rows, stored locks and deploys, as docs/graph-file.md and docs/rows.md#rows describe them.
 ///
 /// Method: one small design for each rule, run once under one load and plan of faults.
 @Suite struct RowTests {

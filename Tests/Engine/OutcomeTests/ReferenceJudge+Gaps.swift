@@ -158,7 +158,7 @@ extension ReferenceJudge {
 
   var neverHeals: Bool { outage == .forever || faults.contains(where: \.kind.isPoison) }
 
-  /// docs/pass.md#faults-that-outlast-the-retries
+  /// docs/faults.md#faults-that-outlast-the-retries
   func isLong(_ root: UInt64) -> Bool {
     let table = first ?? table
     return neverHeals && table.entries.contains { $0.root == root }

@@ -2,7 +2,7 @@ import MachineContract
 import Primitives
 import ProgressGraph
 
-/// `ends`, `implies` and `range`, from docs/graph-file.md#rows-with-states and docs/runtime.md#declared-rows.
+/// `ends`, `implies` and `range`, from docs/rows.md#rows-with-states and docs/rows.md#declared-rows.
 ///
 /// The states are computed from the writes of the design, and not taken from the run.
 extension ReferenceJudge {

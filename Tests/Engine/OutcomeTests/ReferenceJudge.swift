@@ -2,7 +2,7 @@ import MachineContract
 import Primitives
 import ProgressGraph
 
-/// A second judge, written from docs/pass.md and docs/judge.md. It shares no code with `Properties`.
+/// A second judge, written from docs/expectations-reference.md and docs/judge.md. It shares no code with `Properties`.
 ///
 /// This file judges the expectations about effects from the outcome table alone.
 struct ReferenceJudge {

@@ -27,7 +27,7 @@ import Testing
     var run = Execution(deployment, load: deployment.graph.usualLoad, faults: [], seed: seed)
     let planned = TimerSchedule(deployment.graph, load: deployment.graph.usualLoad).firings.map(\.firing.root)
     while run.simulator.steps < 400, let action = run.advance() {
-      // The explorer offers extra firings only at rest (docs/runtime.md#rows).
+      // The explorer offers extra firings only at rest (docs/rows.md#rows).
       if case .invoke(_, .tick(let firing)) = action, !planned.contains(firing.root),
         !path.environment.clock.agenda(path.cluster).isAtRest
       {

@@ -9,7 +9,8 @@ import Testing
 @testable import LabEngine
 @testable import Searching
 
-/// When slowness is a long outage, for a single run and for the search (docs/pass.md#accepting-a-risk).
+/// When slowness is a long outage, for a single run and for the search
+/// (docs/expectations-reference.md#accepting-a-risk).
 @Suite struct SlownessTests {
   private func deploy(_ text: String) throws -> Deployment {
     Deployment(try #require(Lab.load(Array(text.utf8), file: "design.yaml").graph), logs: .ideal)

@@ -6,7 +6,7 @@ import Text
 
 extension Graph {
   /// What every run takes for granted, although a common set-up of the real system does not give it
-  /// (docs/pass.md#what-a-pass-assumes).
+  /// (docs/assumptions.md).
   var assumptions: [String] {
     let ofKeys = [uniqueAssumption, keyAssumption, secondStartAssumption]
     let others = [

@@ -7,7 +7,8 @@ import Primitives
 import ProgressGraph
 import Results
 
-/// Decides what to report for a design imported from infrastructure files (docs/repositories.md#what-is-reported).
+/// Decides what to report for a design imported from infrastructure files
+/// (docs/repositories-reference.md#what-is-reported).
 ///
 /// An infrastructure template states no expectations. Until an overlay file adds some, simulated runs serve only as
 /// evidence for design rule findings. A finding that rests on an importer's guess is at most a warning.
@@ -61,7 +62,7 @@ struct PlatformReview {
     (report.isOnPlatform, report.imported) = (true, reading.summary)
   }
 
-  /// Teams rarely act on the other warnings (docs/repositories.md#the-default-report).
+  /// Teams rarely act on the other warnings (docs/repositories-reference.md#the-default-report).
   private func isMinor(_ finding: Finding, _ options: RuleOptions) -> Bool {
     let shown = ["HW103", "HW104", RuleBook.unusedWaiverCode, RuleBook.expiredWaiverCode]
     return

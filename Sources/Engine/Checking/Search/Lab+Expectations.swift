@@ -6,7 +6,7 @@ import Properties
 import Results
 
 /// Decides whether each expectation that no run violated holds or is unchecked
-/// (docs/commands.md#held-broken-or-not-tested).
+/// (docs/expectations-reference.md#held-broken-or-not-tested).
 extension Lab {
   static func judgeExpectations(
     _ parts: [GraphPart], _ deployment: Deployment, of loaded: LoadedGraph, into report: inout GraphReport

@@ -5,7 +5,7 @@ import ProgressGraph
 import Properties
 import Results
 
-/// The tolerances with `under`, which only runs can apply (docs/pass.md#accepting-a-risk).
+/// The tolerances with `under`, which only runs can apply (docs/expectations-reference.md#accepting-a-risk).
 extension Lab {
   /// Accepts each finding of a rule whose anomalies the search has seen, and only in runs that tolerate them.
   static func acceptFindings(shownBy risks: [FoundRisk], about graph: Graph, in report: inout GraphReport) {

@@ -8,7 +8,7 @@ public import Results
 import Searching
 import Synchronization
 
-/// A search of a design with further tolerances (docs/pass.md#accepting-a-risk).
+/// A search of a design with further tolerances (docs/expectations-reference.md#accepting-a-risk).
 ///
 /// The runs of the unedited design are not enough: a search lets a long fault stand for the shorter ones, until a
 /// tolerance tells them apart.

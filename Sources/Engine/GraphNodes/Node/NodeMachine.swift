@@ -8,7 +8,7 @@ import ProgressGraph
 ///
 /// Between any two steps lies a boundary of its own (a timer of no length), because every step boundary is a point at
 /// which the node can crash. Effects on its own database are atomic commits; a durable node also records every step in
-/// its journal, and the time between doing and recording is the point `during` (docs/graph-file.md#points).
+/// its journal, and the time between doing and recording is the point `during` (docs/faults.md#points).
 ///
 /// Owner: `LabMachine`, which gives it value semantics through `CopyOnWrite`.
 public final class NodeMachine: Cloneable, Equatable, @unchecked Sendable {

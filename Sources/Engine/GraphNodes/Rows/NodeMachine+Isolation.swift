@@ -2,7 +2,7 @@ import MachineContract
 import Primitives
 import ProgressGraph
 
-/// What keeps transactions apart: row locks, snapshots, and the aborts of a database (docs/runtime.md#isolation).
+/// What keeps transactions apart: row locks, snapshots, and the aborts of a database (docs/rows.md#isolation).
 extension NodeMachine {
   // MARK: Locks
 

@@ -35,7 +35,7 @@ extension EffectCatalogue {
     }
   }
 
-  /// The entry of `tolerate` that accepts the anomaly (docs/judge.md#tolerances).
+  /// The entry of `tolerate` that accepts the anomaly (docs/expectations-reference.md#tolerances).
   ///
   /// - Parameter channels: those whose records led to its work.
   package func tolerance(

@@ -1,7 +1,7 @@
 import Primitives
 public import ProgressGraph
 
-/// Why a violation does not count, with its evidence in the run (docs/pass.md#excuses).
+/// Why a violation does not count, with its evidence in the run (docs/expectations-reference.md#excuses).
 public struct Excuse: Equatable, Sendable {
   /// The closed list of excuses. A violation that has none of them stands.
   public enum Kind: String, CaseIterable, Codable, Sendable {

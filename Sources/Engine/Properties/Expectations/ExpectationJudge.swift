@@ -2,7 +2,7 @@ import MachineContract
 import Primitives
 import ProgressGraph
 
-/// Evaluates the expectations on the outcome of a run (docs/pass.md).
+/// Evaluates the expectations on the outcome of a run (docs/expectations-reference.md).
 ///
 /// A violation stands unless it has an `Excuse`. Anomalies decide only the expectations that are defined by a code.
 /// For the others they are the explanation, and a violation that none explains is reported all the same.

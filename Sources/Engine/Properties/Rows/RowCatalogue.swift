@@ -1,7 +1,7 @@
 import Primitives
 import ProgressGraph
 
-/// Which steps and effects depend on database rows that several triggers share (docs/runtime.md#rows).
+/// Which steps and effects depend on database rows that several triggers share (docs/rows.md#rows).
 struct RowCatalogue: Sendable {
   /// Handlers that may succeed without some of their steps: through a `stop`, a row's branch, or because other work
   /// performs them.

@@ -6,7 +6,7 @@ import ProgressGraph
 import Properties
 import Results
 
-/// Searches for races by trying the orders in which a run's work can access database rows (docs/runtime.md#races).
+/// Searches for races by trying the orders in which a run's work can access database rows (docs/rows.md#races).
 ///
 /// Dynamic partial-order reduction, breadth first. Two events conflict if they access one row and one of them writes,
 /// or arrive at a node that cannot take both at once. A `hold` fault delays the earlier event past the later one, and

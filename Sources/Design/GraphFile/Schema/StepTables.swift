@@ -188,7 +188,7 @@ enum StepTables {
     "undo", .step, "The compensation, registered before the step runs.",
     details: """
       After a terminal error, the undos [run in reverse order](graph-file.md#compensation). A durable node retries \
-      each until it succeeds; other nodes try once.
+      each until it succeeds; other nodes try once. A `retry` on the undo or the node changes that.
       """)
 
   private static let cancels = Table.Key(

@@ -141,9 +141,43 @@ import Tracing
   @Test(arguments: Sweep.table([.product, .engine, .key].flatMap(Article.written).map(\.code), small: 36))
   func aWordsExampleShowsWhatItSays(_ word: String) throws {
     let article = try #require(Article.find(word))
-    let (run, example) = (try outcome(of: article), try #require(article.sections.last))
-    #expect(run.codes.contains { example.heading == "An example of \($0.rawValue)" } && run.unstruck.isEmpty, "\(run)")
+    let example = try #require(article.sections.last)
     #expect(Lab.load(Array(example.text.utf8), file: "try.yaml").diagnostics.isEmpty)
+    guard example.heading != "An example" else {
+      return #expect(Self.keyRuns[word]?.with == [] || word == "managed", "list what the example shows")
+    }
+    let run = try outcome(of: article)
+    #expect(run.codes.contains { example.heading == "An example of \($0.rawValue)" } && run.unstruck.isEmpty, "\(run)")
+  }
+
+  /// The key as its example writes it, and the outcome of the run with that text and without it.
+  private static let keyRuns: [String: (text: String, with: [AnomalyCode], without: [AnomalyCode])] = [
+    "cancels": (", cancels: parcel", [], [.saga]), "engine": ("engine: step_functions, ", [.saga], []),
+    "fifo": ("fifo: true, ", [], [.ooo]), "instances": ("instances: 2, ", [], [.stuck]),
+    "late_ack": (", late_ack: accepted", [], [.parked]), "times": (", times: 2", [.state], []),
+  ]
+
+  @Test(arguments: keyRuns.keys.sorted())
+  func `an example ends differently without its key`(_ word: String) throws {
+    let article = try #require(Article.find(word))
+    let expected = try #require(Self.keyRuns[word])
+    let design = try #require(article.exampleDesign)
+    let with = try run(of: article)
+    #expect(with.outcome == expected.with && with.unstruck.isEmpty)
+    #expect(try run(of: article, on: design.replacing(expected.text, with: "")).outcome == expected.without)
+  }
+
+  @Test func `the example of a managed node fails its check without the key`() throws {
+    let design = try #require(Article.find("managed")?.exampleDesign)
+    #expect(check(design).verdict(failOn: .error) == .pass)
+    #expect(check(design.replacing("managed: true, ", with: "")).verdict(failOn: .error) == .fail)
+  }
+
+  @Test func `an instance that notices an expired lock is not said to have held it`() throws {
+    let trace = try run(of: try #require(Article.find("fencing"))).trace
+    let expiry = try #require(trace.first { $0.verb == .lockExpired })
+    #expect(trace.first { $0.verb == .locked }?.actor == "worker/1" && expiry.actor == "worker/2")
+    #expect(TracePrinter.current.text(of: expiry) == "sees the lock on account-1 for web-1 expire")
   }
 
   @Test(arguments: [

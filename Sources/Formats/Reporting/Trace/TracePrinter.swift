@@ -140,7 +140,7 @@ extension TracePrinter.Parts {
     case .stopped: "stops early for \(key): \(subject)"
     case .locked: "takes the lock on \(subject) for \(key)"
     case .unlocked: "releases the lock on \(subject) for \(key)"
-    case .lockExpired: "loses the lock on \(subject) for \(key): the lease expires"
+    case .lockExpired: "sees the lock on \(subject) for \(key) expire"  // Any instance may notice, not just its holder.
     case .held: "holds \(heldWork), so that other work goes first"
     case .released: "continues \(key.isEmpty ? "with the work that was held" : heldWork)"
     case .codeChanged: "now runs code that differs at step \(subject)"
@@ -227,6 +227,7 @@ extension TracePrinter.Parts {
       .expired: "deletes \(key), which nobody finished in time",
       .poisoned: "can never get past \(subject) with this trigger", .severed: "loses everything \(subject)",
       .undeliverable: "cannot deliver \(subject): it is down",
+      .lockExpired: "loses the lock on \(subject) for \(key): the lease expires",
     ]
     return phrases[verb]
   }

@@ -7,7 +7,7 @@ public struct Freshness: CouplingMetric {
     id: "M26", theme: .data, title: "table staleness",
     definition: """
       The longest time for a record to reach a table when nothing fails: the table's commit interval plus the \
-      checkpoint intervals of all upstream stream jobs.
+      checkpoint intervals of the `exactly_once` jobs on its slowest path.
       """,
     formula: "F(t) = every(t) + sum of checkpoint(j) over the stream jobs j upstream, on the longest path",
     advice: "Compare it with each read's `max_age`. A smaller limit is violated even in normal operation.",

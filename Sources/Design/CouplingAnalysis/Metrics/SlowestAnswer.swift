@@ -7,8 +7,9 @@ public struct SlowestAnswer: CouplingMetric {
   public static let card = MetricCard(
     id: "M8", theme: .runtime, title: "worst-case latency",
     definition: """
-      A handler's worst-case time, if every downstream call takes as long as its caller allows. The caller waits only \
-      for the steps before the `reply`. An engine's automatic retries are for outages and do not count.
+      A handler's worst-case time, if every downstream call uses all its attempts, each as long as the callee's worst \
+      case or the timeout, whichever is shorter. The caller waits only for the steps before the `reply`. An engine's \
+      automatic retries are for outages and do not count.
       """,
     formula: "W(v) = latency(v) + sum of attempts x min(timeout, W(u)) + backoffs; of parallel branches the slowest",
     advice: """

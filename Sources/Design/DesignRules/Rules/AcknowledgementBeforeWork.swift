@@ -6,8 +6,10 @@ import ProgressGraph
 enum AcknowledgementBeforeWork: Rule {
   static let guide = RuleGuide(
     code: "HW102", title: "acknowledged before the work", grade: .error,
-    what:
-      "A node consumes a queue or topic with `ack: before` or `ack: fetch`, and then has an effect or makes a call.",
+    what: """
+      A node consumes a queue or topic with `ack: before`, `fetch` or `poll`, and then has an effect or makes a \
+      call. Durable nodes are exempt.
+      """,
     why: """
       A queue redelivers only messages that are not acknowledged. If the consumer acknowledges first, a crash loses \
       the rest of the work, and neither a log nor the queue shows that anything is missing. Consumers that commit \

@@ -7,10 +7,10 @@ enum ForgetfulAgent: Rule {
   static let guide = RuleGuide(
     code: "HW504", title: "agent acts without durable steps", grade: .error,
     what: """
-      An agent that is not durable has an effect or call inside a `choose` that is not `recorded`, or any agent \
-      makes an unkeyed call to a node that does not deduplicate. It is a warning if a decision leads back to itself \
-      through a message or one-way call, because no `loop` or timeout limits the iterations. A plain `choose` runs \
-      once. A call that changes nothing, such as one to a model, does not count.
+      An agent that is not durable has an effect or call inside a `choose` that is not `recorded`, or any agent makes \
+      an unkeyed call to a node that does not deduplicate (for externals, see HW204). It is a warning if a decision \
+      leads back to itself through a message or one-way call, because no `loop` or timeout limits the iterations. A \
+      plain `choose` runs once. A call that changes nothing, such as one to a model, does not count.
       """,
     why: """
       A model can give different answers to the same question. A restarted run makes a new plan and calls other tools, \

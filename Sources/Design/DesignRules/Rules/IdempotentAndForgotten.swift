@@ -6,7 +6,7 @@ enum IdempotentAndForgotten: Rule {
   static let guide = RuleGuide(
     code: "HW207", title: "idempotent but never retried", grade: .warning,
     what: """
-      A node has `work: idempotent` and a handler with two effects or calls, but nothing ever retries that handler.
+      A node has `work: idempotent` and a handler with two effects or calls, but nothing retries any of its handlers.
       """,
     why: """
       Idempotency makes a retry harmless, but does not cause one. After a crash in the middle, the first half of the \

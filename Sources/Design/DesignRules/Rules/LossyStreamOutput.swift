@@ -6,7 +6,8 @@ enum LossyStreamOutput: Rule {
   static let guide = RuleGuide(
     code: "HW511", title: "stream job can lose its output", grade: .warning,
     what: """
-      A stream job publishes with `guarantee: none`, or with `exactly_once` and a `transaction_timeout`.
+      A stream job publishes with `guarantee: none`, or with `exactly_once`, `offsets: checkpoint` and a \
+      `transaction_timeout`.
       """,
     why: """
       The checkpoint marks the input as done, so a restart does not read it again. If the broker never received the \

@@ -11,7 +11,7 @@ enum OrchestratorCreep: Rule {
     code: "HW401", title: "orchestrator that grows", grade: .warning,
     what: """
       A core node calls or commands several others, and more than a quarter of them are not core, or they belong to \
-      more than \(teams) teams (M20).
+      more than \(teams) other teams (M20).
       """,
     why: """
       Every new reaction to an event needs a change in the orchestrator. In the end every team's release waits for one \

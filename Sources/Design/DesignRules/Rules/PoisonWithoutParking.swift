@@ -9,10 +9,10 @@ enum PoisonWithoutParking: Rule {
     code: "HW103", title: "poison record without a dead-letter queue", grade: .warning,
     what: """
       A queue or topic has no `dlq`, so a consumer retries a failing record forever, or drops it after \
-      `max_deliveries`. With `counts: crashes` a failure never reaches the limit. This is an error if a core node \
-      reads the records in order: from a FIFO queue, or from a topic without `fifo: false`. An SQS queue is also \
-      reported if a failing message expires before it reaches its `dlq`. A reader with `on_error: skip` or \
-      `skip_rest` is exempt, and one with `later` blocks nothing.
+      `max_deliveries` (with a `product`, that is HW110). With `counts: crashes` a failure never reaches the limit. \
+      This is an error if a core node reads the records in order: from a FIFO queue, or from a topic without `fifo: \
+      false`. An SQS queue is also reported if a failing message expires before it reaches its `dlq`. A reader with \
+      `on_error: skip` or `skip_rest` is exempt, and one with `later` blocks nothing.
       """,
     onPlatform: .init(
       what: """

@@ -7,8 +7,8 @@ enum StaleDecision: Rule {
   static let guide = RuleGuide(
     code: "HW508", title: "decision on a table that is too old", grade: .error,
     what: """
-      A `read` has a `max_age` shorter than the table's normal lag: its commit interval plus the checkpoint intervals \
-      of the stream jobs that feed it.
+      A `read` has a `max_age` shorter than the table's normal lag: its commit interval plus the longest checkpoint \
+      interval of an `exactly_once` job that publishes to its topic.
       """,
     why: """
       A purchase at noon is based on last night's stock. No component is broken: the two intervals are incompatible, \

@@ -7,9 +7,9 @@ enum UnboundedRetry: Rule {
   static let guide = RuleGuide(
     code: "HW305", title: "unbounded retry on a synchronous path", grade: .error,
     what: """
-      A node that is not durable awaits a call with `retry: forever`. A handler that only channels trigger is exempt: \
-      nobody waits for it, and its backlog stays in the channel. The `retry` of a block around the call counts \
-      too, and a `within` is a limit.
+      A node that is not durable awaits a call that has `retry: forever` and is not `reliable`. A handler that only \
+      channels trigger is exempt: nobody waits for it, and its backlog stays in the channel. The `retry` of a block \
+      around the call counts too, and a `within` is a limit.
       """,
     why: """
       While the callee is down, every request keeps its thread and its connection, and its own caller waits too. The \

@@ -10,7 +10,7 @@ enum UnreplicatedTrigger: Rule {
     what: """
       A core node's input channel or journal uses a log that can lose acknowledged records: `acks` other than `all`, \
       fewer than 2 replicas, `min_isr`, `ack_quorum` or `min_copies` below 2, `unclean_election: true`, `elr: false`, \
-      or anything under `weaken`.
+      or anything under `weaken`. It is a warning if the log is the default of a replicated `product`.
       """,
     onPlatform: .init(
       what: "Applies without `expect`, to every channel with a consumer, such as a queue on a single broker.",

@@ -7,8 +7,8 @@ enum UnstoredWaiter: Rule {
     code: "HW407", title: "asynchronous reply without a stored waiter", grade: .error,
     what: """
       A node that is not durable waits for a signal or sends with `reply_to`, without first storing anything to match \
-      the reply to. Also reported: a `wait` for a signal with no `timeout` and no `within` around it. A wait \
-      `from: outside` needs neither, because the design assumes that somebody answers.
+      the reply to. Also reported: a `wait` for a signal with no `timeout` and no `within` around it. A wait `from: \
+      outside` needs no time limit, because the design assumes that somebody answers.
       """,
     onPlatform: .init(
       what: """

@@ -9,8 +9,8 @@ enum UntrackedChoreography: Rule {
   static let guide = RuleGuide(
     code: "HW402", title: "completion is not tracked", grade: .warning,
     what: """
-      The core has \(least) or more nodes, no durable orchestrator, and no node that sees both the start and the end \
-      (M22).
+      The core has \(least) or more nodes besides clients and externals, no durable orchestrator, and no node that \
+      sees both the start and the end (M22).
       """,
     why: """
       Each service did its part, and each log is clean. No service is responsible for an order that got stuck between \

@@ -10,8 +10,8 @@ enum VanishingDeadLetters: Rule {
     code: "HW111", title: "dead letters that are not kept", grade: .warning,
     what: """
       A `dlq` is a topic that keeps records only for subscribers, and has none. Or dead letters keep their age \
-      (`keeps_age`), and the `retention` of a named `dlq` is not longer than that of its source. Any `dlq` is reported \
-      if the deliveries alone, or `dlq_expired`, can use up its retention.
+      (`keeps_age`), and the `retention` of a named `dlq` is not longer than that of its source. With `keeps_age`, any \
+      `dlq` is reported if the deliveries alone, or `dlq_expired`, can use up its retention.
       """,
     onPlatform: .init(
       what: """

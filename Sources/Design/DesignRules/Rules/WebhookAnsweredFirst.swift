@@ -7,7 +7,7 @@ enum WebhookAnsweredFirst: Rule {
     code: "HW109", title: "webhook answered before it is stored", grade: .error,
     what: """
       A handler that an external node calls has work left to do, but replies before its first `write`, `send`, \
-      `publish` or `tx`. A durable node is exempt, because it has stored the request.
+      `publish` or `effect`. A durable node is exempt, because it has stored the request.
       """,
     why: """
       The sender retries a webhook only until it gets a response. If the process crashes just after it responds, the \

@@ -20,7 +20,8 @@ enum LoadTables {
       "max_waiting", .scalar([.count(0...1_000_000), none]), "Requests that may wait for a free slot.",
       default: "`none`", details: "Further ones are refused.", in: .stored(\Node.admission.maxWaiting)),
     .init(
-      "max_wait", DeliveryTables.limit, "A request that has waited this long is refused.", default: "`none`",
+      "max_wait", DeliveryTables.limit, "A request that has waited this long is refused, unless the node is durable.",
+      default: "`none`",
       in: .stored(\Node.admission.maxWait)),
     .init(
       "rate", .scalar([none, .rate]), "A token bucket that holds one second of tokens.", default: "`none`",

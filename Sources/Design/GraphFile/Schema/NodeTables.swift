@@ -64,7 +64,8 @@ extension Tables {
         "fails", .percentage, "The share of attempts that fail before their first step.", default: "`0%`",
         in: .stored(\Node.failureShare)),
       .init(
-        "concurrency", .count(many), "Concurrent work units per instance.", default: "`1`; a function: `100`",
+        "concurrency", .count(many), "Concurrent work units per instance.",
+        default: "`1`; a function: `100`; a durable node: no limit",
         in: .stored(\Node.concurrency)),
       .init(
         "instances", .count(1...1_000), "Running copies.", default: "`1`",
@@ -130,7 +131,7 @@ extension Tables {
   private static let ownership: [Table.Key] = [
     .init("team", .text, "Who owns the node.", default: "`default`", in: .stored(\Node.team)),
     .init(
-      "managed", .flag, "A provider runs it, so `check` tries no crash, pause or outage of the node itself.",
+      "managed", .flag, "A provider runs it, so `check` tries no crash, pause or outage of it beyond `rides_out`.",
       default: "`false`", in: .stored(\Node.isManaged)),
     .init(
       "availability", .percentage, "The share of time that it is up, for the coupling metrics.",

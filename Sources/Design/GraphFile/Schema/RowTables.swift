@@ -66,7 +66,7 @@ enum RowTables {
       "if", .word("unchanged"), "Only if no other attempt has written a row that this attempt has read.",
       details: """
         The test and the write are atomic. A declared row also counts from this attempt's last write. Under an \
-        `isolation`, only the written row is tested.
+        `isolation` or `database`, only the written row is tested.
         """, in: .computed { (step: Step) in step.row?.isConditional == true ? "unchanged" : nil }),
     .init(
       "else", .steps, "What runs in place of a write that is refused.",
@@ -86,7 +86,7 @@ enum RowTables {
       in: .computed { (step: Step) in States(step, step.row?.cases.map(\.state)) }),
     .init(
       "lock", .flag, "Locks the row until the commit, as `SELECT … FOR UPDATE` does.", default: "`false`",
-      details: "It needs a `tx`, and locks nothing if the row is missing.",
+      details: "It needs a `tx`, and in PostgreSQL locks no missing row.",
       in: .computed { (step: Step) in step.row?.locks == true ? true : nil }),
   ]
 

@@ -21,12 +21,16 @@ public final class PlannedHold<M: Machine>: Sendable {
   let times: Int
   /// True for a trigger from outside during whose hold deadlines stand still all the same.
   let freezesFor: @Sendable (Action<M>) -> Bool
+  /// True for a request that is made late. Nobody waits for it, so deadlines pass. It is the first hold to be
+  /// abandoned, so that another one can choose the moment at which it comes.
+  let isLate: Bool
 
   public init(
-    at machines: [MachineID], from start: Sign, nth: Int, until end: Sign, times: Int,
+    at machines: [MachineID], from start: Sign, nth: Int, until end: Sign, times: Int, isLate: Bool = false,
     freezesFor: @escaping @Sendable (Action<M>) -> Bool = { _ in false }
   ) {
     self.freezesFor = freezesFor
+    self.isLate = isLate
     (self.machines, self.start, self.nth, self.end, self.times) = (machines, start, nth, end, times)
   }
 }
@@ -86,7 +90,7 @@ extension Simulator {
   }
 
   /// The most actions for which a `hold` fault delays work. After that, the awaited event is assumed to need that work.
-  private static var longestHold: Int { 20_000 }
+  public static var longestHold: Int { 20_000 }
 
   /// The number of planned `hold` faults that have started to delay work.
   public var begunHolds: Int { @inline(__always) get { holds.indices.count { holds[$0].stage != .watching } } }
@@ -146,7 +150,7 @@ extension Simulator {
     }
     guard let hold = holds.firstIndex(where: { $0.stage == .due && $0.machine == machine && $0.since == steps })
     else { return false }
-    begin(hold, content, left: wait, freezes: true)
+    begin(hold, content, left: wait, freezes: !holds[hold].plan.isLate)
     return true
   }
 
@@ -221,7 +225,8 @@ extension Simulator {
 
   /// Resumes the work that a `hold` fault delayed last, for when nothing else can happen. False if none is delayed.
   mutating func abandonHold() -> Bool {
-    guard let hold = holds.lastIndex(where: { $0.stage == .holding }) else { return false }
+    let late = holds.lastIndex { $0.stage == .holding && $0.plan.isLate }
+    guard let hold = late ?? holds.lastIndex(where: { $0.stage == .holding }) else { return false }
     release(hold)
     return true
   }

@@ -101,6 +101,7 @@ package struct AccessOrder: Sendable {
   private var holds = 0
   /// The steps of stream jobs that have staged a write.
   private var stagingSteps: [StepID] = []
+  package private(set) var lateRequests = LateRequests()
 
   init(_ deployment: Deployment, thinsCounters: Bool) {
     if thinsCounters, deployment.graph.rows.contains(where: { $0.range != nil }) {
@@ -253,7 +254,12 @@ package struct AccessOrder: Sendable {
 
   /// Returns the last injection point after the observation.
   private mutating func read(_ observation: WorkObservation, at machine: MachineID, behind gate: Gate?) -> Gate? {
-    if case .began(_, let step) = observation { return pass(.before(.step(step)), at: machine) }
+    if case .began(let unit, let step) = observation {
+      let gate = pass(.before(.step(step)), at: machine)
+      lateRequests.note(step, of: unit, behind: gate, in: deployment)
+      return gate
+    }
+    if case .rowUpdated(let update) = observation { lateRequests.note(update, at: events.count) }
     if case .ended(_, let step) = observation { return pass(.after(.step(step)), at: machine) }
     if case .row(let access) = observation, access.outcome != .stale { note(access, behind: gate) }
     return gate

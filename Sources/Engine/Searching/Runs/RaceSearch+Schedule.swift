@@ -20,11 +20,13 @@ extension RaceSearch {
     /// Other `hold` faults to try if the last of `holds` ends before the event that it waits for. They delay the
     /// trigger itself, because work that waits for a deadline (a redelivery) can overtake only an unstarted trigger.
     var fallback: [Hold]?
+    /// The requests that `holds` make late; empty if it reverses a conflict.
+    var lateRoots: [UInt64] = []
 
-    /// The same holds, of which the last has no end.
+    /// The same holds, of which the last has no end. That of a late request has none already.
     var openEnded: [Hold] {
       var holds = holds
-      if let last = holds.indices.last {
+      if lateRoots.isEmpty, let last = holds.indices.last {
         holds[last].until = nil
         holds[last].times = .max
       }

@@ -5,6 +5,7 @@ import Primitives
 import ProgressGraph
 import Properties
 import Results
+import Simulation
 
 /// Searches for races by trying the orders in which a run's work can access database rows (docs/rows.md#races).
 ///
@@ -169,6 +170,11 @@ struct RaceSearch: Sendable {
       state.result.tally.raceRuns += 1
     }
     state.result.tally.coverage.merge(trial.coverage)
+    guard schedule.lateRoots.isEmpty || meetsAgedRow(schedule, in: trial) else {
+      // Busy work, such as a poll, can use up the hold before a row is old.
+      let isCut = trial.run?.steps ?? 0 > Simulator<LabMachine>.longestHold
+      return state.result.tally.omissions.add(.bound, count: isCut ? 1 : 0)
+    }
     let outcomes = trial.order?.events.compactMap { $0.access?.kind } ?? []
     if outcomes.count(where: { state.outcomes.insert($0).inserted }) > 0, state.depth > 0 {
       let path = named(schedule.holds, known: &state.namedHolds)
@@ -177,7 +183,9 @@ struct RaceSearch: Sendable {
     if !trial.isOvertaken, let holds = schedule.fallback, state.planned.insert(holds).inserted {
       state.level.append(Schedule(holds: holds))
     }
-    guard let order = trial.order, state.orders.insert(trial.signature).inserted else { return }
+    // The same order has other reversals once its rows are old.
+    guard let order = trial.order, state.orders.insert(trial.signature).inserted || !schedule.lateRoots.isEmpty
+    else { return }
     state.result.tally.omissions.add(.counterValue, count: order.skipsCounterValues ? 1 : 0)
     let isKnown = hasSweeps && !state.behaviours.insert(trial.behaviour).inserted
     // A level beyond the bound is not begun, so the rest of it would only take memory.
@@ -188,6 +196,32 @@ struct RaceSearch: Sendable {
     }
     let reversed = reversals(in: order, holds: schedule.holds, behind: state.base.faults.count(where: \.kind.isHold))
     for schedule in reversed where state.planned.insert(schedule.holds).inserted { state.next.append(schedule) }
+    if state.depth == 0, state.base.faults.isEmpty { state.next += lateSchedules(in: order) }
+  }
+
+  // MARK: Late requests
+
+  /// Each request late at each of its places. Where a write tests an age, one late request can race with another.
+  private func lateSchedules(in order: AccessOrder) -> [Schedule] {
+    let places = LateRequests.places(in: order, setup.deployment)
+    var groups = places.map { [$0] }
+    if setup.deployment.graph.steps.contains(where: { $0.row?.older != nil && $0.row?.visit == nil }) {
+      for (count, second) in places.enumerated() {
+        groups += places.prefix(count).filter { $0.root != second.root }.map { [$0, second] }
+      }
+    }
+    return groups.map { group in
+      let holds = group.map(\.gate).map {
+        Hold(target: setup.menu.end($0.machine), point: $0.point, nth: $0.nth, until: nil, times: LateRequests.times)
+      }
+      return Schedule(holds: holds, lateRoots: group.map(\.root))
+    }
+  }
+
+  /// If no row has aged before the late request, reversals lead to the same orders.
+  private func meetsAgedRow(_ schedule: Schedule, in trial: RaceRunner.Trial) -> Bool {
+    guard let order = trial.order, let aging = order.lateRequests.firstAging else { return false }
+    return order.events[aging...].contains { schedule.lateRoots.contains($0.root) }
   }
 
   // MARK: Reversing

@@ -1,0 +1,68 @@
+import GraphNodes
+import Primitives
+import ProgressGraph
+import Results
+import Testing
+
+@testable import Checking
+@testable import LabEngine
+@testable import Searching
+@testable import Tracing
+
+/// A request can come when its row is old, without a fault and whatever `max_outage` says.
+///
+/// Method: variants of an order that expires are checked, and each reported run is repeated from its text.
+@Suite struct LateRequestTests {
+  private static let buyer = "buyer: {kind: client, do: [{call: web}]}"
+  private static let shop = "shop: {do: [{write: order, from: [missing], to: pending, else: []}]}"
+  private static let web = "web: {do: [{write: order, from: [pending], to: paid, else: []}]}"
+  private static let carelessWeb = "web: {do: [{read: order, is: {pending: [{write: order, to: paid}]}}]}"
+  private static let guarded = ", from: [pending], else: []"
+
+  private static func sweep(_ timer: String = "cron", age: String = "30m", guard condition: String = "") -> String {
+    "expiry: {trigger: \(timer) 15m, do: [{scan: order, in: [pending], older: \(age), "
+      + "do: [{write: order, to: expired\(condition)}]}]}"
+  }
+
+  /// The codes that runs without a fault show.
+  private static func races(_ nodes: String..., row: String = ", initial: pending") throws -> Set<AnomalyCode> {
+    let text = """
+      max_outage: 1m
+      rows: {order: {by: order_id, states: [pending, paid, expired]\(row)}}
+      nodes: {\(nodes.joined(separator: ", "))}
+      """
+    let loaded = Lab.load(Array(text.utf8), file: "design.yaml")
+    try #require(loaded.graph != nil, "\(loaded.diagnostics.map(\.message))")
+    let options = RunOptions(logs: .ideal)
+    let search = try #require(Lab.check(loaded, CheckOptions(run: options)).search)
+    #expect(search.isComplete)
+    let races = search.violations.filter { $0.faults.allSatisfy(\.isHold) }
+    for race in races {
+      let again = Lab.run(loaded, try #require(Lab.plan(of: race, in: loaded)), options)
+      #expect(again.scenarios.first?.outcome.contains(race.code) == true, "\(race.faults.texts) shows it again")
+    }
+    return Set(races.map(\.code))
+  }
+
+  @Test(arguments: [("every", "30m"), ("cron", "14d")])
+  func `a payment comes between a scan and its write`(timer: String, age: String) throws {
+    #expect(try Self.races(Self.buyer, Self.web, Self.sweep(timer, age: age)) == [.stale])
+    #expect(try Self.races(Self.buyer, Self.web, Self.sweep(timer, age: age, guard: Self.guarded)) == [])
+  }
+
+  @Test func `a request is late for the row of another entry point`() throws {
+    #expect(try Self.races(Self.shop, Self.web, Self.sweep(), row: "") == [.stale])
+  }
+
+  @Test func `two late requests race if a write tests the age`() throws {
+    let admin = "admin: {kind: client, do: [{call: cancel}]}"
+    let cancel = "cancel: {do: [{write: order, older: 30m, to: expired\(Self.guarded)}]}"
+    #expect(try Self.races(Self.buyer, Self.carelessWeb, admin, cancel) == [.stale])
+  }
+
+  @Test func `a row expires between two calls of a client`() throws {
+    let buyer = "buyer: {kind: client, do: [{call: shop}, {call: web}]}"
+    let web = "web: {do: [{read: order, missing: [{effect: refund}, {effect: refund}]}]}"
+    #expect(try Self.races(buyer, Self.shop, web, row: ", expires: 30m").contains(.dup))
+  }
+}

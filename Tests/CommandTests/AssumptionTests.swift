@@ -67,13 +67,6 @@ import Testing
     #expect(try !isReported("repeatable_read", on: "postgresql"))
   }
 
-  @Test func `a plain read is assumed to be fresh, and a conditional write assumes nothing`() throws {
-    let reading = try check(Self.sale("").replacing("concurrency: 4", with: "serial: show_id"))
-    #expect(reading.passes && reading.text.contains("assumes reads of `seats` see the last commit"))
-    let guarded = try check(Self.sale().replacing(/\{tx: .*/, with: "{write: seats, add: -1, from: [1], else: []}]"))
-    #expect(guarded.passes && !guarded.text.contains("assumes"))
-  }
-
   @Test func `a guard that accepts every state is assumed to be enough, and is never advised`() throws {
     let design = """
       rows: {ticket: {by: id, states: [open, cancelled], initial: open}}
@@ -89,6 +82,27 @@ import Testing
     #expect(!blind.passes && !blind.text.contains("from: [open, cancelled]"), "\(blind.text)")
     let wide = try check(design.replacing("to: ", with: "from: [open, cancelled], to: "))
     #expect(wide.text.contains("a lost update of `ticket` does no harm"), "\(wide.text)")
+  }
+
+  @Test func `a request without a client is assumed to come before its row is old`() throws {
+    let design = """
+      rows: {order: {by: id, states: [pending, paid, expired], initial: pending}}
+      nodes:
+        web: {do: [{write: order, from: [pending], to: paid, else: []}]}
+        expiry:
+          trigger: cron 15m
+          do: [{scan: order, in: [pending], older: 30m, do: [{write: order, from: [pending], to: expired, else: []}]}]
+      """
+    let assumption = "no request comes when its initial `order` is old"
+    #expect(try check(design).text.contains(assumption))
+    #expect(try !check(design + "\n  buyer: {kind: client, do: [{call: web}]}").text.contains(assumption))
+  }
+
+  @Test func `a plain read is assumed to be fresh, and a conditional write assumes nothing`() throws {
+    let reading = try check(Self.sale("").replacing("concurrency: 4", with: "serial: show_id"))
+    #expect(reading.passes && reading.text.contains("assumes reads of `seats` see the last commit"))
+    let guarded = try check(Self.sale().replacing(/\{tx: .*/, with: "{write: seats, add: -1, from: [1], else: []}]"))
+    #expect(guarded.passes && !guarded.text.contains("assumes"))
   }
 
   @Test func `a workflow that passes only with named starts says so`() throws {

@@ -133,6 +133,11 @@ public enum FaultPoint: Hashable, Sendable {
   }
 }
 
+extension FaultKind {
+  /// `times: forever` of a hold, during which deadlines pass and rows age. No file can write it as a number.
+  public static var endlessHold: Int { 1 << 30 }
+}
+
 extension Scenario.Claim {
   /// The key of the scenario that states it.
   public var key: String { if case .effect = self { "effects" } else { "result" } }

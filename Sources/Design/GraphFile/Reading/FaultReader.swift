@@ -94,7 +94,8 @@ struct FaultReader {
       return nil
     }
     guard let until = item["until"], let text = until.text else { return nil }
-    let (own, times) = (node(target), item["times"]?.count ?? 1)
+    let own = node(target)
+    let times = item["times"]?.text == "forever" ? FaultKind.endlessHold : item["times"]?.count ?? 1
     guard text != "work" else { return .hold(target, until: nil, times: times) }
     return step(steps.find(text, own: own), until, text, own: own, &findings).map {
       .hold(target, until: $0, times: times)

@@ -66,7 +66,9 @@ extension StepTables {
       details: "It takes at most one of `before`, `during` and `after`. See [holds](faults.md#holds).",
       [
         .init("until", .path, required: true, "The step that overtakes it, or `work` for the next work to arrive."),
-        .init("times", .count(1...1_000_000), "How often that has to happen.", default: "`1`"),
+        .init(
+          "times", .scalar([.word(["forever"]), .count(1...1_000_000)]),
+          "How often that has to happen. With `forever`, time passes until nothing else can happen.", default: "`1`"),
       ]),
     fault(
       .redrive, "An operator fixes the consumers of a channel, and sends its dead letters back.",

@@ -11,7 +11,7 @@ extension Graph {
     let ofKeys = [uniqueAssumption, keyAssumption, secondStartAssumption]
     let others = [
       answerAssumption, responseTimeAssumption, isolationAssumption, freshReadAssumption, delayAssumption,
-      relayAssumption, markerAssumption, updateAssumption,
+      relayAssumption, markerAssumption, updateAssumption, promptnessAssumption,
     ]
     return (ofKeys + others).compactMap(\.self) + senderAssumptions + assumptionsAboutNodes
   }
@@ -102,6 +102,17 @@ extension Graph {
     guard database == nil else { return words }
     let difference = levels.contains(.repeatableRead) ? "does not abort the second writer" : "locks differently"
     return "\(words) (MySQL \(difference): for that, add `database: mysql`)"
+  }
+
+  /// Without a client, an `initial` row begins as its request arrives, so no hold can make that request late for it.
+  private var promptnessAssumption: String? {
+    guard !nodes.contains(where: { $0.kind == .client }) else { return nil }
+    let aging = steps.compactMap(\.row).filter { access in
+      guard access.older != nil, let row = access.declared else { return false }
+      return access.selects(rows[row].initial)
+    }
+    let names = aging.compactMap(\.declared).map { self[rows[$0].name] }
+    return names.isEmpty ? nil : "no request comes when its initial \(list(names)) is old (add a client to try that)"
   }
 
   /// A write with `from` is never stale, even if it lists every state and so tests only that the row exists.

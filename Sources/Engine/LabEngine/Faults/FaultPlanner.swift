@@ -113,7 +113,7 @@ package struct FaultPlanner {
     let hasAges = deployment.sharedRows.longestAge > .zero || graph.rows.contains { $0.expires != nil }
     let hold = PlannedHold(
       at: machines(of: target), from: fault.point == .at(.start) ? .arrival : .point(fault.point), nth: fault.nth,
-      until: end, times: times, isLate: until == nil && times == LateRequests.times,
+      until: end, times: times, isLate: times == FaultKind.endlessHold,
       freezesFor: { if case .invoke(_, .tick) = $0 { hasAges } else { false } })
     return PlannedFault(.hold(hold))
   }

@@ -51,7 +51,7 @@ public struct FaultText: Sendable {
       case .hold(let target, let until, let times):
         [
           fault.point == .at(.start) ? nil : point, entry("until", name(until, from: target)),
-          entry("times", times == 1 ? nil : "\(times)"),
+          entry("times", times == 1 ? nil : times == FaultKind.endlessHold ? "forever" : "\(times)"),
         ]
       case .redrive: [fault.isRedriveAtRest ? nil : point]
       }

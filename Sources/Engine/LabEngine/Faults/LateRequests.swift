@@ -10,9 +10,6 @@ import ProgressGraph
 package struct LateRequests: Sendable {
   package typealias Place = (root: UInt64, gate: AccessOrder.Gate)
 
-  /// The `times` of a hold that waits for no step, and makes a request late. No search has that many arrivals.
-  package static let times = 1_000
-
   /// Before the top-level steps of clients, where none of their deadlines runs.
   private var ofClients: [Place] = []
   /// How many events the run had when a row first reached an `older` or its `expires`.

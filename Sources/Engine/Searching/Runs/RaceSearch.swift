@@ -212,7 +212,7 @@ struct RaceSearch: Sendable {
     }
     return groups.map { group in
       let holds = group.map(\.gate).map {
-        Hold(target: setup.menu.end($0.machine), point: $0.point, nth: $0.nth, until: nil, times: LateRequests.times)
+        Hold(target: setup.menu.end($0.machine), point: $0.point, nth: $0.nth, until: nil, times: FaultKind.endlessHold)
       }
       return Schedule(holds: holds, lateRoots: group.map(\.root))
     }

@@ -41,7 +41,7 @@ import Testing
       hook: {trigger: hooks, do: [{write: pay, from: [known], to: paid, else: []}]}
     expect: {all_or_none: [], implies: [{if: charge, then: {pay: paid}}]}
     """
-  private static let withMetrics = webhook.replacing("{send: hooks", with: "{write: metric, key: id}, {send: hooks")
+  private static let withMetrics = webhook.replacing("{send: hooks", with: "{effect: metric, key: id}, {send: hooks")
   private static let gate = ["check", "design.yaml", "--baseline", "known.json"]
 
   private let folder: Folder
@@ -78,8 +78,10 @@ import Testing
     #expect(try !run(["diff", "before.yaml", "design.yaml", "--budget", "10m"]).output.contains("a run shows it"))
   }
 
-  @Test func `a crash that loses its recovery is new, although another crash of the handler is known`() throws {
-    try edit(Self.webhook, to: Self.webhook.replacing("from: [known], to: paid", with: "from: [paid], to: paid"))
+  @Test(arguments: ["{write: pay, to: known}", "{tx: [{write: pay, to: known}, {send: hooks, delay: 5s}]}"])
+  func `a crash that loses its recovery is new, although another crash of the handler is known`(step: String) throws {
+    let design = Self.webhook.replacing("{write: pay, to: known}", with: step)
+    try edit(design, to: design.replacing("from: [known], to: paid", with: "from: [paid], to: paid"))
     let check = try run(Self.gate + ["--format", "concise"])
     #expect(check.status == 1 && check.output.contains("a crash at `web` that follows `pay=known`"), "\(check.output)")
   }

@@ -11,6 +11,18 @@ public struct Ending: Hashable, Codable, Sendable {
   }
 }
 
+/// The moment right after a node has made a lasting change.
+public struct CrashWindow: Hashable, Codable, Sendable {
+  public let node: String
+  /// An effect, a channel, a row or `ROW=STATE`. Unlike a step's label, it stays the same when steps are added.
+  public let change: String
+
+  public init(node: String, change: String) {
+    self.node = node
+    self.change = change
+  }
+}
+
 /// One way in which a failure arises (docs/commands.md#baselines).
 ///
 /// Baselines store it, so it has no line, instant or count of messages: harmless edits change those.
@@ -29,10 +41,9 @@ public struct FailureWay: Hashable, Codable, Sendable {
   /// Its `Mechanism` and `Ending`; empty if it has neither.
   public var variant: String
   /// The nodes and channels that the fault hits, sorted. Without a fault, `WayWitness.load`.
-  /// A short crash right after a lasting change is also listed with its `window`, as the last place.
   public var places: [String]
-
-  package static let windowPrefix = "after "
+  /// Set if this way stands only for a short crash there. A baseline lists the windows that do not fail.
+  public var window: CrashWindow?
 
   package init(_ kind: Kind, cause: Cause, variant: String, places: [String]) {
     self.kind = kind
@@ -42,14 +53,6 @@ public struct FailureWay: Hashable, Codable, Sendable {
   }
 
   public var needsFault: Bool { cause > .race }
-
-  /// The effect, message or change of a row that a crash follows.
-  public var window: String? {
-    guard kind == .crash, places.count > 1, let last = places.last, last.hasPrefix(Self.windowPrefix) else {
-      return nil
-    }
-    return String(last.dropFirst(Self.windowPrefix.count))
-  }
 }
 
 /// The mildest run of one load in which a failure arises in one way.
@@ -60,6 +63,8 @@ public struct WayWitness: Equatable, Codable, Sendable {
   public var load: [String]
   public let run: RunSpecification
   public let steps: Int
+  /// For a crash, all windows of its node, whether or not they fail.
+  public var windowsOfNode: [CrashWindow] = []
 
   package init(_ way: FailureWay, load: [String], run: RunSpecification, steps: Int) {
     self.way = way

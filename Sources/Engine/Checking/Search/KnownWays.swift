@@ -7,8 +7,11 @@ public struct KnownWays: Equatable, Codable, Sendable {
   public let ways: [FailureWay]
   /// The last round that the earlier check finished. What a later round finds may have been there before.
   public let lastRound: SearchRound
+  /// Where a crash did not cause the failure, in the nodes where another one did.
+  public let safeWindows: [CrashWindow]
 
-  public init(_ ways: [FailureWay], through lastRound: SearchRound) {
+  public init(_ ways: [FailureWay], through lastRound: SearchRound, safeWindows: [CrashWindow]) {
+    self.safeWindows = safeWindows
     self.ways = ways
     self.lastRound = lastRound
   }
@@ -17,23 +20,32 @@ public struct KnownWays: Equatable, Codable, Sendable {
   public init?(of violation: ViolationReport, in search: SearchReport) {
     guard let lastRound = SearchRound.allCases.last(where: search.rounds.hasFinished) else { return nil }
     var ways: [FailureWay] = []
-    for found in search.violations.filter(violation.isSameFailure).flatMap(\.ways).mildestFirst
-    where !ways.contains(where: { $0.covers(found) }) {
+    let all = search.violations.filter(violation.isSameFailure).flatMap(\.ways).mildestFirst
+    var windows: [CrashWindow] = []
+    for found in all where found.way.window == nil && !ways.contains(where: { $0.covers(found) }) {
       ways.append(found.way)
+      windows += found.windowsOfNode
     }
-    self.init(ways, through: lastRound)
+    let failing = all.compactMap(\.way.window)
+    self.init(ways, through: lastRound, safeWindows: windows.withoutRepeats.filter { !failing.contains($0) })
   }
 
   /// The mildest way of a violation that is new or needs less than before, with its run; nil if there is none.
   public func worsening(of violation: ViolationReport) -> (change: Worsening, witness: WayWitness)? {
-    let new = violation.ways.first { found in found.round <= lastRound && !ways.contains { $0.covers(found) } }
+    let new = violation.ways.first { $0.round <= lastRound && isNew($0) }
     guard let new else { return nil }
     let now = new.way
     let mildest = ways.first { $0.variant == now.variant } ?? ways.first
+    guard now.window == nil else { return (Worsening(was: mildest, now: now, isMilder: false), new) }
     let harsher =
       ways.first { ($0.kind, $0.variant, $0.places) == (now.kind, now.variant, now.places) }
       ?? mildest.flatMap { now.cause < $0.cause || now.kind == .always && $0.kind == .noFault ? $0 : nil }
     return (Worsening(was: harsher ?? mildest, now: now, isMilder: harsher != nil || ways.isEmpty), new)
+  }
+
+  /// A step that was added or renamed has a window that was never safe.
+  private func isNew(_ found: WayWitness) -> Bool {
+    found.way.window.map(safeWindows.contains) ?? !ways.contains { $0.covers(found) }
   }
 }
 

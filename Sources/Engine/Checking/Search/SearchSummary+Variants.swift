@@ -20,7 +20,7 @@ extension SearchSummary {
   /// - Parameter areSymmetric: true where representatives stand for the other parts, whose places are then left out.
   func ways(of things: [SearchTally.Thing], in tally: SearchTally, areSymmetric: Bool) -> [FoundRun<WayWitness>] {
     guard options.notesWays else { return [] }
-    return tally.ways(of: things, in: graph).compactMap { found in
+    return tally.ways(of: things, in: graph).flatMap { found -> [FoundRun<WayWitness>] in
       let finding = found.finding
       var run = RunSpecification(
         finding.faults, choices: finding.choices, same: finding.same, starts: finding.starts, in: graph)
@@ -30,16 +30,18 @@ extension SearchSummary {
       var way = FailureWay(found.kind, cause: run.faults.cause, variant: variant, places: load)
       if way.needsFault { way.places = areSymmetric ? [] : found.targets.map(graph.owner).withoutRepeats.sorted() }
       if way.needsFault, areSymmetric { way.kind = .anyFault }
-      if let step = found.window {
-        // Only the short crashes are tried after every step.
-        guard way.kind == .crash, way.cause == .shortFault, let change = graph.lastingChange(at: step) else {
-          return nil
-        }
-        way.places.append(FailureWay.windowPrefix + change)
+      let key = "\(way.kind.rawValue) \(way.places) \(variant) \(load)"
+      var witness = WayWitness(way, load: load, run: run, steps: finding.steps)
+      // Only the short crashes are tried after every step.
+      let hasWindows = way.kind == .crash && way.cause == .shortFault
+      guard let step = found.window else {
+        if hasWindows { witness.windowsOfNode = found.targets.compactMap(\.node).flatMap(graph.crashWindows(of:)) }
+        return [FoundRun(key: key, standing: finding.standing, value: witness)]
       }
-      return FoundRun(
-        key: "\(way.kind.rawValue) \(way.places) \(variant) \(load)", standing: finding.standing,
-        value: WayWitness(way, load: load, run: run, steps: finding.steps))
+      return (hasWindows ? graph.crashWindows(after: step) : []).map { window in
+        witness.way.window = window
+        return FoundRun(key: "\(key) \(window.change)", standing: finding.standing, value: witness)
+      }
     }
   }
 
@@ -78,13 +80,24 @@ extension SearchSummary {
 }
 
 extension Graph {
-  /// Names a step by what it changes, since its label shifts when a step is added. Baselines store these words.
-  /// Nil for a step that harmless edits add, such as a read or a write that decides nothing.
-  fileprivate func lastingChange(at id: StepID) -> String? {
+  fileprivate func crashWindows(of owner: NodeID) -> [CrashWindow] {
+    stepIDs.filter { self[self[$0].handler].node == owner }.flatMap(crashWindows(after:)).withoutRepeats
+  }
+
+  fileprivate func crashWindows(after id: StepID) -> [CrashWindow] {
+    func isTransaction(_ step: StepID) -> Bool { if case .transaction = self[step].verb { true } else { false } }
+    // The changes of a transaction last from its commit.
+    guard !nesting(of: id).dropFirst().contains(where: isTransaction) else { return [] }
+    let steps = isTransaction(id) ? stepIDs.filter { nesting(of: $0).contains(id) } : [id]
+    let owner = self[self[self[id].handler].node].name
+    return steps.compactMap(lastingChange).map { CrashWindow(node: owner, change: $0) }
+  }
+
+  /// As `CrashWindow.change`. Baselines store these words.
+  private func lastingChange(at id: StepID) -> String? {
     let step = self[id]
     if let channel = step.verb.output { return self[channel].name }
     if case .effect(let name, _) = step.verb { return self[name] }
-    if case .transaction(let steps, _) = step.verb { return steps.compactMap(lastingChange).min() }
     guard step.writesRow, let name = step.rowName else { return nil }
     guard case .set(let state) = step.row?.change, let row = step.row?.declared else { return self[name] }
     return "\(self[name])=\(rows[row].name(of: state))"

@@ -29,6 +29,8 @@ extension Baseline {
         writer.field("fingerprint", failure.entry.fingerprint)
         writer.field("depth", depth.rawValue)
         writer.rows("ways", failure.known.ways.map { [$0.cause.rawValue, $0.kind.rawValue, $0.variant] + $0.places })
+        let windows = failure.known.safeWindows
+        if !windows.isEmpty { writer.rows("survivesCrashAfter", windows.map { [$0.node, $0.change] }) }
       }
     }
   }
@@ -46,7 +48,9 @@ extension Baseline {
     for value in fields.optional("causes") == nil ? [] : try fields.list("causes") {
       var failure = try JSONFields(value)
       let depth = try failure.word("depth", of: SearchDepth.self)
-      causes[try failure.string("fingerprint")] = KnownWays(try failure.list("ways").map(way), through: depth.lastRound)
+      let windows = failure.optional("survivesCrashAfter") == nil ? [] : try failure.list("survivesCrashAfter")
+      causes[try failure.string("fingerprint")] = KnownWays(
+        try failure.list("ways").map(way), through: depth.lastRound, safeWindows: try windows.map(window))
     }
     for index in entries.indices { entries[index].ways = causes[entries[index].fingerprint] }
     var baseline = Baseline(file: file, entries: entries)
@@ -62,6 +66,11 @@ extension Baseline {
       throw value.expected("a list of a cause, a kind of fault, a variant and places")
     }
     return FailureWay(kind, cause: cause, variant: words[2], places: Array(words[3...]))
+  }
+
+  private static func window(_ value: Item) throws(JSONError) -> CrashWindow {
+    guard let words = value.elements, words.count == 2 else { throw value.expected("a list of a node and a change") }
+    return CrashWindow(node: try words[0].string(), change: try words[1].string())
   }
 
   private static func entry(_ value: Item, _ lines: [ArraySlice<UInt8>]) throws(JSONError) -> Entry {

@@ -31,7 +31,7 @@ extension FailureWay {
       case .anyFault: isLong ? "after a long outage" : "after a fault"
       }
     guard isDetailed, !places.isEmpty else { return words }
-    if let window { return "\(words) at `\(clipped(places[0]))` that follows `\(clipped(window))`" }
+    if let window { return "\(words) at `\(clipped(window.node))` that follows `\(clipped(window.change))`" }
     guard needsFault else { return "\(words) (\(places.map { clipped($0) }.joined(separator: ", ")))" }
     return "\(words) \(places.count > 1 ? "between" : "at") \(enumerated(places.map { "`\(clipped($0))`" }))"
   }

@@ -119,6 +119,12 @@ import Testing
       ])
   }
 
+  @Test func aNameThatBecomesAChannelIsNotCalledLeftOut() throws {
+    let own = "{environment: {JOBS_QUEUE_URL: jobs}}"
+    let result = try Imported(["services:\n  web: \(own)\n  worker: \(own)"])
+    #expect(result.remarks.isEmpty)
+  }
+
   @Test func variablesTellWhichWayRecordsGo() throws {
     let result = try Imported([
       """

@@ -184,13 +184,14 @@ struct ComposeReader {
   /// The services that its environment names, each with the variable that does.
   private mutating func addresses(of service: ComposeService) -> [Entry] {
     var addresses: [Entry] = []
+    let channels = Set(service.channelUses.map { [$0.variable.name, $0.name] })
     for variable in service.variables {
       let named = ComposeAddress.hosts(in: variable.text, of: variable.name).filter { !ComposeAddress.isUnsaid($0) }
       for host in named {
         let alias = service.links.first { $0.text == host }?.name
         if let target = positions[host] == nil ? alias ?? hosts[host] : host {
           addresses.append(variable.saying(target, variable.name))
-        } else {
+        } else if !channels.contains([variable.name, host]) {
           note(variable, about: service) {
             "`\(host)` in `\(variable.name)` of \($0) is not a service in this file, so it is left out"
           }

@@ -33,6 +33,9 @@ public struct Advice: Equatable, Codable, Sendable {
     /// What it is for: an effect, a node, a channel or a call.
     public var subject: String
 
+    /// The YAML anchors through which it changes other parts too.
+    public var sharedAnchors: [String] = []
+
     /// What the team has to run besides, as noun phrases.
     public var newParts: [String] = []
 

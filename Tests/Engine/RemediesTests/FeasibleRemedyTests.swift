@@ -1,5 +1,6 @@
 import Checking
 import DesignRules
+import Documents
 import LabEngine
 import LabTesting
 import ProgressGraph
@@ -160,6 +161,22 @@ import Testing
       "nodes:\n  web: {kind: client, do: [{call: a}, {call: b}]}\n  a: &s {concurrency: 2, do: [{read: x}]}\n  b: *s\n")
     let remedy = try #require(LoadRemedy("b.concurrency=8"))
     #expect(design.with([remedy])?.graph?.nodes.dropFirst().map(\.concurrency) == [2, 8])
+  }
+
+  @Test(arguments: [("a", true), ("b", true), ("c", false)])
+  func `an edit through an anchor says that it changes the other users`(node: String, isShared: Bool) throws {
+    let design = """
+      nodes:
+        web: {kind: client, do: [{call: a}, {call: b}, {call: c}]}
+        a: &s {do: &steps [{read: x}]}
+        b: *s
+        c: &unused {do: *steps}
+      """
+    let change = Change(.durable, node, [.set(.node(node), "work", "durable")])
+    let draft = try #require(Draft(load(design))).making([change])
+    try #require(draft.changes == [change])
+    let end = "`\(node)`" + (isShared ? " and everything that shares `&s`" : "")
+    #expect(draft.changes.title.hasSuffix(end) && draft.changes[0].remedy(in: draft.graph).edit.hasSuffix(end))
   }
 
   @Test func `a partial remedy does not declare the failures that it leaves`() throws {

@@ -11,6 +11,12 @@ extension Change {
     operations.contains { if case .group(let first, let last) = $0 { first == last } else { false } }
   }
 
+  /// Follows the description of edits that went through these YAML anchors.
+  package static func suffix(sharing anchors: [String]) -> String {
+    let names = anchors.withoutRepeats.map { "`&\(clipped($0))`" }
+    return names.isEmpty ? "" : " and everything that shares \(names.joined(separator: " or "))"
+  }
+
   /// This edit described for the user: its purpose, and which keys to set where.
   ///
   /// - Parameter graph: the edited design.
@@ -34,8 +40,10 @@ extension Change {
       }
     }
     var remedy = Advice.Remedy(
-      purpose: wrapsOneStep ? RemedyKind.key.purpose : kind.purpose, edit: edits.withoutRepeats.joined(separator: ", "),
+      purpose: wrapsOneStep ? RemedyKind.key.purpose : kind.purpose,
+      edit: edits.withoutRepeats.joined(separator: ", ") + Self.suffix(sharing: sharedAnchors),
       subject: subject)
+    remedy.sharedAnchors = sharedAnchors
     remedy.pattern = pattern?.name
     remedy.inPractice = inPractice(in: graph)
     remedy.newParts = newParts(in: graph)

@@ -60,6 +60,8 @@ public struct Change: Hashable, Sendable {
   public internal(set) var assumption: String?
   /// Nil for a plain setting, such as a timeout.
   public internal(set) var pattern: RemedyPattern?
+  /// The YAML anchors through which it changed other parts too. A draft sets them, so they are not compared.
+  var sharedAnchors: [String] = []
 
   init(_ kind: RemedyKind, _ subject: String, _ operations: [Operation]) {
     (self.kind, self.subject, self.operations) = (kind, subject, operations)
@@ -67,6 +69,13 @@ public struct Change: Hashable, Sendable {
     if [.queue, .event, .consumer].contains(kind) { burden = .newPart }
     if kind == .durable { burden = .newCapability }
   }
+
+  public static func == (left: Change, right: Change) -> Bool {
+    (left.kind, left.subject, left.operations) == (right.kind, right.subject, right.operations)
+      && (left.burden, left.assumption, left.pattern) == (right.burden, right.assumption, right.pattern)
+  }
+
+  public func hash(into hasher: inout Hasher) { hasher.combine(operations) }
 
   func costing(_ burden: Burden) -> Change {
     var change = self
@@ -114,7 +123,8 @@ extension [Change] {
     let groups = grouped { $0.heading ?? $0.kind.name }.sorted { $0[0].prominence > $1[0].prominence }
     return groups.map { changes in
       let subjects = Text.enumerated(changes.map { "`\(clipped($0.subject))`" }.withoutRepeats, limit: 5)
-      return changes[0].heading.map { "\($0) for \(subjects)" } ?? changes[0].kind.words(for: subjects)
+      let words = changes[0].heading.map { "\($0) for \(subjects)" } ?? changes[0].kind.words(for: subjects)
+      return words + Change.suffix(sharing: changes.flatMap(\.sharedAnchors))
     }.joined(separator: "; ")
   }
 }

@@ -46,8 +46,7 @@ struct Draft: Sendable {
       for change in settings.isEmpty ? [change] : settings {
         rest.removeFirst()
         guard let next = draft.performing(change.operations) else { continue }
-        draft = next
-        draft.changes.append(change)
+        draft = next.recording(change, since: draft)
       }
     }
     return draft
@@ -91,11 +90,16 @@ struct Draft: Sendable {
     var next = self
     for change in settings {
       guard let edited = next.editing(change.operations) else { return nil }
-      let isNew = edited.key != next.key
-      next = edited
-      if isNew { next.changes.append(change) }
+      next = edited.key == next.key ? edited : edited.recording(change, since: next)
     }
     return next.reloaded
+  }
+
+  private func recording(_ change: Change, since earlier: Draft) -> Draft {
+    var (draft, change) = (self, change)
+    change.sharedAnchors = text.sharedAnchors(changedSince: earlier.text)
+    draft.changes.append(change)
+    return draft
   }
 
   /// Nil if the text has errors.

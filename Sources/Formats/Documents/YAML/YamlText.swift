@@ -61,6 +61,18 @@ package struct YamlText: Sendable {
     return found
   }
 
+  /// The anchors whose aliases stand for another value than in an earlier version of the text.
+  package func sharedAnchors(changedSince earlier: YamlText) -> [String] {
+    guard bytes.contains(UInt8(ascii: "&")) else { return [] }
+    let before = Set(earlier.aliases(in: earlier.root))
+    return Set(aliases(in: root).filter { !before.contains($0) }.map(\.key)).sorted()
+  }
+
+  private func aliases(in item: Item) -> [YamlValue.Entry] {
+    guard item.isAlias else { return item.children.flatMap(aliases) }
+    return [YamlValue.Entry(key: String(self[item.range].dropFirst()), value: YamlValue(item))]
+  }
+
   // MARK: Style
 
   var isJSON: Bool {

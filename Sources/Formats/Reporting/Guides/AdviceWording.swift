@@ -1,6 +1,7 @@
 import LabEngine
 import Primitives
 import ProgressGraph
+import Remedies
 public import Results
 import Text
 
@@ -40,7 +41,8 @@ extension Advice {
     let whole = enumerated(groups.map { "\($0[0].name) (\($0.map(\.edit).joined(separator: ", ")))" })
     guard whole.count > length else { return whole }
     let clauses = groups.map { alike in
-      "\(alike[0].name) (for \(few(alike.map { "`\($0.subject)`" }.withoutRepeats)))"
+      let subjects = few(alike.map { "`\($0.subject)`" }.withoutRepeats)
+      return "\(alike[0].name) (for \(subjects)\(Change.suffix(sharing: alike.flatMap(\.sharedAnchors))))"
     }
     return enumerated(clauses)
   }

@@ -42,6 +42,12 @@ import Testing
     expect: {all_or_none: [], implies: [{if: charge, then: {pay: paid}}]}
     """
   private static let withMetrics = webhook.replacing("{send: hooks", with: "{effect: metric, key: id}, {send: hooks")
+  /// Its scenario shows ORPHAN, which breaks nothing, and PARTIAL.
+  private static let dualWrite = """
+    channels: {z: queue}
+    nodes: {web: {kind: client, do: [{call: s}]}, s: {do: [{write: w}, {send: z}]}}
+    scenarios: {dies: {faults: [{crash: s, after: w}]}}
+    """
   private static let gate = ["check", "design.yaml", "--baseline", "known.json"]
 
   private let folder: Folder
@@ -137,11 +143,26 @@ import Testing
     #expect(check.status == 2 && check.messages.contains("known.json") && check.messages.contains("a kind of fault"))
   }
 
+  @Test func `a count of known problems says how many of them the verdict counts`() throws {
+    try folder.write("design.yaml", Self.dualWrite)
+    let text = try run(["check", "design.yaml", "--faults", "0", "--write-baseline", "known.json"]).output
+    #expect(text.contains("), including 2 failures") && text.contains("KNOWN  2 known failures"))
+    let gitHub = try run(Self.gate + ["--faults", "0", "--format", "github"]).output
+    #expect(gitHub.contains("3 known, including 2 failures"))
+  }
+
+  @Test func `a run is named after what breaks an expectation, and keeps its released fingerprint`() throws {
+    try folder.write("design.yaml", Self.dualWrite)
+    #expect(try run(["run", "design.yaml", "--scenario", "dies", "--format", "concise"]).output.contains("[PARTIAL]"))
+    _ = try run(["check", "design.yaml", "--faults", "0", "--write-baseline", "known.json"])
+    #expect(try folder.text("known.json").contains("cd16b2846ce96712:0"))
+  }
+
   @Test func `each cause has an entry, and accepted work comes first`() throws {
     try edit(Self.oneCause, to: Self.twoCauses)
     let entries = try run(["check", "design.yaml", "--format", "concise"]).output.split(separator: "\n")
     try #require(entries.count == 2)
-    #expect(entries[0].contains("accepted work ends at `studio`") && entries[1].contains("was not accepted"))
+    #expect(entries[0].contains("the work ends at `studio`") && entries[1].contains("was not accepted"))
     #expect(try run(["check", "before.yaml", "--format", "concise"]).output.split(separator: "\n").count == 1)
   }
 

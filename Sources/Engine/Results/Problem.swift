@@ -62,6 +62,9 @@ public struct Problem: Sendable {
   public var topic: Diagnostic.Topic? { if case .skippedInput = source { .unread } else { diagnostic?.topic } }
   public var scenario: ScenarioReport? { if case .scenario(let run) = source { run } else { nil } }
 
+  /// The code in its fingerprint. Released baselines know a scenario by its first anomaly, even a harmless one.
+  package var identifyingCode: String { scenario.map { $0.problemCode(for: $0.outcome.first) } ?? code }
+
   public var diagnostic: Diagnostic? {
     if case .finding(let finding, _) = source { return finding }
     return if case .file(let diagnostic) = source { diagnostic } else { nil }
@@ -100,4 +103,12 @@ public struct Problem: Sendable {
 extension ScenarioReport {
   /// The code of a scenario whose fault was never injected.
   public static let unstruckFaultCode = "HW901"
+
+  var hasUndeclaredOverload: Bool { overloadSpan != nil && expected?.contains(.overload) != true }
+
+  func problemCode(for anomaly: AnomalyCode?) -> String {
+    guard unstruck.isEmpty else { return Self.unstruckFaultCode }
+    if hasUndeclaredOverload { return AnomalyCode.overload.rawValue }
+    return (mismatches.isEmpty ? anomaly : nil)?.rawValue ?? "OUTCOME"
+  }
 }

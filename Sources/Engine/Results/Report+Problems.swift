@@ -64,14 +64,12 @@ extension GraphReport {
   }
 
   private func problem(_ index: Int, _ run: ScenarioReport) -> Problem {
-    let isOverloaded = run.overloadSpan != nil && run.expected?.contains(.overload) != true
-    let anomaly = run.mismatches.isEmpty ? run.outcome.first : nil
-    let code = (isOverloaded ? .overload : anomaly)?.rawValue ?? "OUTCOME"
+    let breaking = run.outcome.first { run.failures.map(\.code).contains($0) && run.expected?.contains($0) != true }
     return Problem(
       source: .scenario(run), index: index, design: file,
-      code: run.unstruck.isEmpty ? code : ScenarioReport.unstruckFaultCode, subject: "scenario \(run.name)",
+      code: run.problemCode(for: breaking ?? run.outcome.first), subject: "scenario \(run.name)",
       marks: run.outcome.map(\.rawValue) + run.violated + run.mismatches.map(\.actual),
-      span: isOverloaded ? run.overloadSpan : run.span,
+      span: run.hasUndeclaredOverload ? run.overloadSpan : run.span,
       suppression: run.passed ? .declared : run.isKnown ? .baseline : nil)
   }
 

@@ -12,7 +12,9 @@ struct ProblemFingerprints {
 
   mutating func next(of problem: Problem) -> String {
     var fingerprinter = Fingerprinter()
-    for part in [problem.code, problem.file, problem.subject] + problem.marks { fingerprinter.feed(name: part) }
+    for part in [problem.identifyingCode, problem.file, problem.subject] + problem.marks {
+      fingerprinter.feed(name: part)
+    }
     let value = fingerprinter.value
     let number = seen[value, default: 0]
     seen[value] = number + 1

@@ -28,8 +28,8 @@ public enum ReportGitHub {
     if let folded = all.foldedWords { counts.append("not shown: \(folded)") }
     counts += report.blindSpotWords
     if report.hasNothingToCheck { counts.append("nothing to check") }
-    let known = all.count { $0.suppression != nil && !$0.isRepeat }
-    if known > 0 { counts.append("\(known) known") }
+    let known = all.filter { $0.suppression != nil && !$0.isRepeat }
+    if !known.isEmpty { counts.append("\(known.count) known" + report.failureWords(among: known)) }
     let unjudged = report.unjudgedCount
     if unjudged > 0 { counts.append("\(counted(unjudged, "expectation")) not tested") }
     if !report.rulesOff.isEmpty { counts.append("switched off: \(enumerated(report.rulesOff))") }

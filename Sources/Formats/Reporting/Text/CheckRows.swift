@@ -65,8 +65,9 @@ struct CheckRows {
   }
 
   private func known(_ isKnown: (Problem) -> Bool, _ how: String) -> [String] {
-    let codes = problems.filter(isKnown).map(\.code)
-    return codes.isEmpty ? [] : ["\(codes.count) \(how) (\(Set(codes).sorted().joined(separator: ", ")))"]
+    let known = problems.filter(isKnown)
+    let codes = Set(known.map(\.code)).sorted().joined(separator: ", ")
+    return known.isEmpty ? [] : ["\(known.count) \(how) (\(codes))" + report.failureWords(among: known)]
   }
 
   /// Expectations that are excused for the same reason in the same run share a row.

@@ -140,7 +140,8 @@ extension ViolationReport {
 extension Ending {
   fileprivate var words: String? {
     guard isAccepted else { return "the request was not accepted" }
-    return node.map { "accepted work ends at `\(clipped($0))`" }
+    // Not "accepted work": a stored record makes a request accepted even if its caller got an error.
+    return node.map { "the work ends at `\(clipped($0))`" }
   }
 
   /// Follows a headline.

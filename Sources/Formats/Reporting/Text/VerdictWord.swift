@@ -1,5 +1,6 @@
 public import LogBench
 public import Results
+import Text
 
 /// The verdicts that people read, in every format and in the lab. A reason follows each.
 ///
@@ -55,7 +56,15 @@ extension Report {
   var unjudgedCount: Int { graphs.reduce(0) { $0 + $1.unjudgedCount } }
 
   /// The problems that would fail the check, had the file not declared them or the baseline not listed them.
-  var knownFailureCount: Int {
+  var knownFailureCount: Int { knownFailureCount(among: problems) }
+
+  /// Follows a count of accepted problems where the verdict, which leaves out waivers and warnings, counts fewer.
+  func failureWords(among known: [Problem]) -> String {
+    let count = knownFailureCount(among: known)
+    return count == 0 || count == known.count ? "" : ", including \(counted(count, "failure"))"
+  }
+
+  private func knownFailureCount(among problems: [Problem]) -> Int {
     problems.count { problem in
       problem.suppression != nil && !problem.isRepeat && !problem.isBlindSpot
         && (problem.budget != nil || !problem.isWaived && problem.severity >= failOn)

@@ -112,3 +112,9 @@ scenarios:
     result: done
     effects: {charge: 1}
     outcome: []
+  cancel-meets-payment:
+    summary: A buyer cancels while the payment is pending. The conditional write refuses, and the order ends paid.
+    load: {count: 20, every: 1ms}
+    faults: [{pause: payment, before: charge, for: 15s}]
+    result: done
+    outcome: []

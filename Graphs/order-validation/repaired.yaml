@@ -97,3 +97,9 @@ scenarios:
     faults: [{drop: details -> checks}]
     result: done
     outcome: []
+  order-always-fails:
+    summary: The record is parked. The order is decided only after an operator has fixed the job and redriven it.
+    faults: [{poison: fraud/choose}, {redrive: orders, at: 1h}]
+    result: done
+    effects: {spent: 1}
+    outcome: []

@@ -7,6 +7,7 @@ import subprocess
 import sys
 from typing import Any
 
+import core_yaml
 from library import swept_designs
 
 
@@ -25,6 +26,16 @@ def check_library(headway: str, folder: pathlib.Path) -> list[Any]:
     return check(headway, *swept) + check(headway, *applications, "--depth", depth)
 
 
+def missing_scenarios(folder: pathlib.Path) -> list[tuple[pathlib.Path, str]]:
+    """Each scenario of an application as found that its repaired design lacks. Readers run both under one name."""
+    missing: list[tuple[pathlib.Path, str]] = []
+    for found in sorted(folder.rglob("as-found.yaml")):
+        repaired = found.with_name("repaired.yaml")
+        shown = core_yaml.load(repaired)["scenarios"]
+        missing += [(repaired, name) for name in core_yaml.load(found)["scenarios"] if name not in shown]
+    return missing
+
+
 def main() -> None:
     root, *paths = sys.argv[1:]
     headway = f"{root}/Scripts/headway"
@@ -35,8 +46,11 @@ def main() -> None:
     unsettled = [graph for graph in graphs if any(finding["rule"] == "HW115" for finding in graph["findings"])]
     for graph in unsettled:
         print(f"FAIL    headway check {graph['file']}: HW115; state the setting of its client")
+    missing = [] if paths else missing_scenarios(pathlib.Path(root, "Graphs"))
+    for path, name in missing:
+        print(f"FAIL    {path} lacks the scenario {name} of as-found.yaml")
     print(f"{len(graphs) - len(failed)} of {len(graphs)} designs pass")
-    sys.exit(1 if failed or unsettled or not graphs else 0)
+    sys.exit(1 if failed or unsettled or missing or not graphs else 0)
 
 
 if __name__ == "__main__":

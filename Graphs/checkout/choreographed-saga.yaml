@@ -43,8 +43,11 @@ nodes:
       orders:
         - wait: {shipments: [{publish: confirmations}], failures: [{publish: cancellations}]}
           timeout: 15m                  # a service that is down publishes no failure
-          else: [{publish: cancellations}]
-      shipments: []                     # these two subscriptions only end the wait
+          else:
+            - {publish: cancellations}
+            # The service still answers when it is back. The order stays cancelled, whatever it says.
+            - {wait: {shipments: [], failures: []}, timeout: 1d, else: []}
+      shipments: []                     # these two subscriptions only end the waits
       failures: []
   mailer: {trigger: confirmations, do: [{effect: email}]}
 workflow: {start: web, core: [order, stock, pay, ship], must_complete: true}
@@ -68,18 +71,36 @@ scenarios:
     result: done
     effects: {charged: 1, shipment: 1, refunded: 0}
     outcome: []
+  stock-never-works:
+    summary: Stock publishes a failure, so the order is cancelled at once, and leaves no dead letter.
+    faults: [{poison: stock/reserved}]
+    result: failed
+    effects: {reserved: 0, charged: 0, released: 1, email: 0}
+    outcome: []
+  payment-never-works:
+    summary: Pay publishes a failure, and the stock is released.
+    faults: [{poison: pay/charged}]
+    result: undone
+    effects: {reserved: 1, charged: 0, released: 1, email: 0}
+    outcome: []
   shipping-never-works:
     summary: Ship publishes a failure, and the tracker a cancellation. Each service takes back its own step.
     faults: [{poison: ship/shipment}]
     result: undone
     effects: {charged: 1, shipment: 0, cancelled: 1, refunded: 1, released: 1, email: 0}
     outcome: []
+  refund-before-the-deadline:
+    summary: The failure event ends the wait, so the refund is done before the tracker dies a minute later.
+    faults: [{poison: ship/shipment}, {crash: tracker, at: 1m, restart: never}]
+    result: undone
+    effects: {refunded: 1, released: 1}
+    outcome: []
   shipping-is-down-for-an-hour:
     summary: No failure is published, so the tracker cancels the order at its deadline.
     faults: [{down: ship, at: 0s, for: 1h}]
     result: undone
     effects: {charged: 1, refunded: 1, released: 1, email: 0}
-    outcome: [ORPHAN]                   # ship's late event finds the tracker's wait closed
+    outcome: []
 
 allow:
   - {rule: HW202, on: mailer, because: "see tolerate; a key at the mail provider would end it"}

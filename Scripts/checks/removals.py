@@ -1,7 +1,8 @@
 """Mutants that lack one sweep, compensation or guard. Called by `mutants.py`.
 
 A fixed example is a design in which no run breaks an expectation. Without any one of these parts, a run must break an
-expectation that held before. A design rule, another outcome of a scenario or a new anomaly is not enough.
+expectation that held before. A design rule, another outcome of a scenario or a new anomaly is not enough, except
+for the parts in `SHOWN_BY`.
 """
 
 import copy
@@ -25,7 +26,6 @@ IN_ORDER = (
     "with one slot, the undo waits behind the request that it takes back; "
     "overtaking it takes two faults, a delayed request and an outage that uses up its retries"
 )
-BY_DEADLINE = "without the failure event, the tracker still cancels the order at its deadline"
 # Why no single fault needs a part, by file and part. Each survivor needs an entry, and each entry a survivor.
 REDUNDANT = {
     "bank-transfer/saga-with-hold.yaml": {
@@ -35,13 +35,6 @@ REDUNDANT = {
     "bank-transfer/two-phase-commit.yaml": {
         "cancels of giver.rollback/giver_freed": IN_ORDER,
         "cancels of taker.rollback/taker_freed": IN_ORDER,
-    },
-    "checkout/choreographed-saga.yaml": {
-        "on_error of stock.orders/do": BY_DEADLINE,
-        "on_error of pay.reservations/do": BY_DEADLINE,
-        "on_error of ship.payments/do": BY_DEADLINE,
-        "handler tracker.failures": BY_DEADLINE,
-        "else of tracker.orders/wait": "the event waits out the outage, so the order ships late; only its mail is lost",
     },
     "checkout/durable-orchestrator.yaml": {
         "cancels of stock.release/released": IN_ORDER,
@@ -86,6 +79,18 @@ REDUNDANT = {
     "user-sign-up/core-and-event.yaml": {
         "cancels of profile.delete/profile_gone": IN_ORDER,
         "cancels of billing.close/billing_gone": IN_ORDER,
+    },
+}
+
+# Parts that end a failed request sooner, which these designs' expectations do not ask for. Each names a scenario that
+# must fail without it.
+SHOWN_BY = {
+    "checkout/choreographed-saga.yaml": {
+        "on_error of stock.orders/do": "stock-never-works",
+        "on_error of pay.reservations/do": "payment-never-works",
+        "on_error of ship.payments/do": "shipping-never-works",
+        "handler tracker.failures": "refund-before-the-deadline",
+        "else of tracker.orders/wait": "shipping-is-down-for-an-hour",
     },
 }
 
@@ -253,15 +258,19 @@ class Invalid(Exception):
     """The program gave no verdict."""
 
 
-def expectations(program: pathlib.Path, path: pathlib.Path, faults: int) -> dict[str, str]:
-    """The state of each expectation after a check."""
+def check(program: pathlib.Path, path: pathlib.Path, faults: int) -> Map:
     options = ["--faults", str(faults), "--logs", "ideal", "--format", "json", "--quiet", "--jobs", "1"]
     run = subprocess.run(
         [program, "check", path, *options], capture_output=True, stdin=subprocess.DEVNULL, text=True, check=False
     )
     if run.returncode not in (0, 1):
         raise Invalid(f"exit code {run.returncode}\n{run.stdout}{run.stderr}")
-    report = json.loads(run.stdout)["graphs"][0]
+    return dict(json.loads(run.stdout)["graphs"][0])
+
+
+def expectations(program: pathlib.Path, path: pathlib.Path, faults: int) -> dict[str, str]:
+    """The state of each expectation after a check."""
+    report = check(program, path, faults)
     states = {entry["name"]: entry["state"] for entry in report["expectations"]}
     return states | {name: "broken" for scenario in report["scenarios"] for name in scenario["violated"]}
 
@@ -275,9 +284,11 @@ def held_if_fixed(program: pathlib.Path, path: pathlib.Path) -> set[str] | None:
     return {name for name, state in states.items() if state == "held"}
 
 
-def broken(program: pathlib.Path, path: pathlib.Path, wrong: Map, held: set[str]) -> list[str]:
-    """The expectations among `held` that a run of the mutant breaks."""
+def broken(program: pathlib.Path, path: pathlib.Path, wrong: Map, held: set[str], shown_by: str = "") -> list[str]:
+    """The scenario `shown_by` if the mutant fails it, or else the expectations among `held` that a run breaks."""
     path.write_text(yaml.safe_dump(wrong, sort_keys=False, allow_unicode=True), encoding="utf-8")
+    if shown_by and any(run["name"] == shown_by and not run["passed"] for run in check(program, path, 0)["scenarios"]):
+        return [f"scenario {shown_by}"]
     for faults in FAULTS:
         try:
             states = expectations(program, path, faults)
@@ -321,7 +332,8 @@ def check_removals(
             if held is not None:
                 for part, wrong in wrongs:
                     mutant = pathlib.Path(folder) / f"{len(jobs)}.yaml"
-                    jobs.append((label(path), part, pool.submit(broken, program, mutant, wrong, held)))
+                    shown_by = SHOWN_BY.get(label(path), {}).get(part, "")
+                    jobs.append((label(path), part, pool.submit(broken, program, mutant, wrong, held, shown_by)))
         for name, part, job in jobs:
             try:
                 found = job.result()

@@ -17,5 +17,5 @@ steps:
     solution: [design solved.yaml, check]
     done: >-
       Keys stop the same effect from happening twice. A second, different decision is stopped only by remembering
-      the first.
+      the first. If your own code stores it (`recorded: true`), you can beat par.
 aha: Record a decision before you act on it.

@@ -58,7 +58,7 @@ public struct ChallengeJudge: Sendable {
   ) -> ChallengeVerdict? {
     let objection =
       Claims(challenge: challenge, old: old, new: new.graph).objection
-      ?? Workload.omission(in: new.graph, comparedWith: old.graph, pace: pace)
+      ?? Workload.omission(in: new.graph, comparedWith: old.graph, in: challenge, pace: pace)
       ?? Self.lostExpectation(of: old.graph, in: new.graph)
     if let objection { return .refused(objection) }
     var options = CheckOptions(run: RunOptions(), rules: RuleOptions())

@@ -10,7 +10,7 @@ struct Claims {
   let new: Graph
 
   /// The first claim that the challenge does not support.
-  var objection: String? { inventedField ?? inventedSource ?? inventedUndo }
+  var objection: String? { inventedField ?? inventedSource ?? inventedUndo ?? divertedPoison }
 
   private var inventedField: String? {
     func fields(_ graph: Graph) -> [String] {
@@ -69,11 +69,27 @@ struct Claims {
       }
       // A signal speaks for its sender, like the answer of a person.
       let isOwned = known.allSatisfy { owners.contains($0.node) } || source.kind == "a signal"
-      if source.isWork, isOwned, !known.contains(where: { $0.node == source.node }) {
+      // A node may hand its outside effect to a new node, but the others have no access to its provider.
+      let isTakenOver = source.kind == "an outside effect" && old.graph.node(named: source.node) != nil
+      if source.isWork, isOwned || isTakenOver, !known.contains(where: { $0.node == source.node }) {
         return "`\(source.name)` is the work of `\(first.node)`, and `\(source.node)` cannot do it"
       }
     }
     return nil
+  }
+
+  /// A scenario finds its step by a label, which another step can take.
+  private var divertedPoison: String? {
+    func targets(in graph: Graph) -> [(label: String, effect: String?)] {
+      graph.scenarios.flatMap(\.faults).compactMap { fault in
+        guard case .poison(let id) = fault.kind else { return nil }
+        return (graph[id].label, graph[id].verb.ownEffect.map { graph[$0] })
+      }
+    }
+    let known = targets(in: old.graph)
+    return targets(in: new).first { target in
+      known.contains { $0.label == target.label } && !known.contains { $0 == target }
+    }.map { "a scenario poisons `\($0.label)`, and would hit your new step of that name instead; rename it" }
   }
 
   private var inventedUndo: String? {

@@ -18,14 +18,25 @@ struct Workload {
     var isDecision = false
   }
 
+  /// A milestone that says that an effect has happened.
+  fileprivate typealias Report = (milestone: String, effect: String)
+
   private let runs: [[Activity]]
+  /// For each run, the answer that sets it apart; nil if there are no decisions.
+  private let answers: [String?]
+  /// For each run, its effects, its writes of states and its answers to calls, in order.
+  private let milestones: [[String]]
 
   private static let mostSteps = 20_000
   private static let mostTurns = 8
   private static let mostCombinations = 64
+  private static let timeToAnswer = SimDuration.seconds(300)
 
   /// The first work of the original that the edited design leaves out.
-  static func omission(in edited: Graph, comparedWith original: Graph, pace: () -> Pace) -> String? {
+  static func omission(in edited: Graph, comparedWith original: Graph, in challenge: Challenge, pace: () -> Pace)
+    -> String?
+  {
+    let reports = original.reportsOfWork(in: challenge)
     // A check excuses the work of a branch that was not taken, so each answer at a new decision has to do all of it.
     var combinations: [[StepID: Int]] = [[:]]
     for step in edited.decisions(addedTo: original) {
@@ -36,16 +47,24 @@ struct Workload {
     }
     let before = Workload(of: original, original: original, forced: [:], pace: pace)
     for forced in combinations {
-      guard let omission = before.omission(in: Workload(of: edited, original: original, forced: forced, pace: pace))
-      else { continue }
+      let after = Workload(of: edited, original: original, forced: forced, pace: pace)
+      guard let omission = before.omission(in: after) ?? before.earlyReport(in: after, among: reports) else { continue }
       return (forced.isEmpty ? "" : "on a branch that you added, ") + omission
     }
-    return nil
+    // A simulated person can answer within any time limit, however short.
+    let given = original.waits(shorterThan: timeToAnswer).map(original.question)
+    var silence: [StepID: Int] = [:]
+    for step in edited.waits(shorterThan: timeToAnswer) where !given.contains(edited.question(at: step)) {
+      silence[step] = edited.responses(at: step).firstIndex(of: .silence)
+    }
+    guard !silence.isEmpty else { return nil }
+    return before.omission(in: Workload(of: edited, original: original, forced: silence, pace: pace))
+      .map { "if a person takes \(timeToAnswer.written) to answer, \($0)" }
   }
 
   /// Has one run for each answer of `original`.
   ///
-  /// - Parameter forced: the options of new decisions. For lookup only.
+  /// - Parameter forced: the options to take at some decisions. For lookup only.
   private init(of design: Graph, original: Graph, forced: [StepID: Int], pace: () -> Pace) {
     var calm = design
     for position in calm.nodes.indices { calm.nodes[position].failureShare = 0 }
@@ -55,13 +74,38 @@ struct Workload {
     let usual = questions.map { $0[0] }
     let paths = [usual] + questions.flatMap { $0.dropFirst() }.map { [$0] + usual }
     let load = NamedLoad(original.usualLoad(sharing: []), in: original).load(in: graph)
-    runs = paths.map { path in
+    let observed = paths.map { path in
       let run = SteeredRun(deployment, load: load, seed: 1, mostSteps: Self.mostSteps, pace: pace) { step, _, options in
         let wanted = forced[step].map { [$0] } ?? path.compactMap(graph.optionNames(at: step).firstIndex)
         return wanted.first(where: options.contains) ?? options[0]
       }
-      return run.observations.compactMap { Self.activity(in: $0.work, of: graph) }
+      return run.observations.map(\.work)
     }
+    answers = paths.map(\.first)
+    runs = observed.map { $0.compactMap { Self.activity(in: $0, of: graph) } }
+    milestones = observed.map { $0.compactMap { Self.milestone(in: $0, of: graph) } }
+  }
+
+  private static func milestone(in observation: WorkObservation, of graph: Graph) -> String? {
+    if case .effect(let effect) = observation { return graph[effect.name] }
+    if case .answered(_, let id, _) = observation { return graph.answer(to: graph[graph[id].handler].node) }
+    guard case .began(_, let id) = observation, let row = graph[id].row?.declared,
+      case .set(let state) = graph[id].row?.change
+    else { return nil }
+    return graph.write(of: state, to: row)
+  }
+
+  /// An answer or a state by which the goal measures work must not move ahead of that work.
+  private func earlyReport(in edited: Workload, among reports: [Report]) -> String? {
+    for (before, after) in zip(milestones, edited.milestones) {
+      for (report, effect) in reports {
+        func isEarly(in run: [String]) -> Bool { run.first { $0 == report || $0 == effect } == report }
+        if before.contains(report), !isEarly(in: before), isEarly(in: after) {
+          return "\(report) before `\(effect)` has happened"
+        }
+      }
+    }
+    return nil
   }
 
   private static func activity(in observation: WorkObservation, of graph: Graph) -> Activity? {
@@ -94,11 +138,12 @@ struct Workload {
       let isAltered = done.contains { $0.name == gone.name }
       return gone.name + (isAltered ? " is not the same work any more" : " no longer happens, even without a fault")
     }
-    for (before, after) in zip(runs, edited.runs) {
+    for (answer, (before, after)) in zip(answers, zip(runs, edited.runs)) {
       for decision in before where decision.isDecision {
         let (old, new) = (before.count { $0 == decision }, after.count { $0 == decision })
         if new < min(old, Self.mostTurns) {
-          return "a run comes to \(decision.name) \(counted(new, "time")), not \(old)"
+          return (answer.map { "after `\($0)`, " } ?? "") + "the remaining work is skipped: "
+            + "\(decision.name) happens \(counted(new, "time")) instead of \(old)"
         }
       }
     }
@@ -107,6 +152,35 @@ struct Workload {
 }
 
 extension Graph {
+  fileprivate func answer(to caller: NodeID) -> String { "`\(self[caller].name)` gets its answer" }
+
+  fileprivate func write(of state: RowState, to row: Int) -> String {
+    "`\(self[rows[row].name])` is set to `\(rows[row].name(of: state))`"
+  }
+
+  /// The answers that the goal counts, and the states that imply an outside effect, with the effects they may report.
+  fileprivate func reportsOfWork(in challenge: Challenge) -> [Workload.Report] {
+    let effects = steps.compactMap(\.verb.ownEffect)
+    let outside = steps.compactMap { if case .effect(let name, _) = $0.verb { name } else { nil } }
+    var reports: [Workload.Report] = []
+    // A challenge with `answers_within` invites an answer before the work.
+    for goal in expectations.answers where challenge.answersWithin == nil && self[goal.node].kind == .client {
+      reports += effects.map { (answer(to: goal.node), self[$0]) }
+    }
+    for goal in expectations.implies where !goal.isNegated {
+      guard case .row(let row, let states) = goal.condition, case .effect(let name) = goal.consequence,
+        outside.contains(name)
+      else { continue }
+      reports += states.map { (write(of: $0, to: row), self[name]) }
+    }
+    return reports
+  }
+
+  /// The waits that give a person less than this time to answer.
+  fileprivate func waits(shorterThan time: SimDuration) -> [StepID] {
+    stepIDs.filter { self[$0].verb.waitsForOutside && timeLimit(ofWait: $0) ?? .forever < time }
+  }
+
   /// To ask a person a known question in one more place is a repair, and no new decision.
   fileprivate func decisions(addedTo original: Graph) -> [StepID] {
     var known = original.stepIDs.filter { original[$0].verb.isDecision }.map(original.question)

@@ -15,7 +15,7 @@ import yaml
 
 import core_yaml
 from library import small_designs
-from removals import check_removals
+from removals import IN_ORDER, check_removals
 
 # What each mistake can lead to.
 PREDICTED = {
@@ -32,9 +32,10 @@ SHOWN_UNNAMED = "the original shows this code, too, of something that no expecta
 TWICE = "no single fault parks a payout and then hits whoever looks after it"
 VERSIONED = "the version recognises the same record without a key"
 REASONS = {
-    ("bank-transfer/two-phase-commit.yaml", "cancels dropped"): SHOWN_ANYWAY,
+    ("bank-transfer/two-phase-commit.yaml", "cancels dropped"): IN_ORDER,
     ("bank-transfer/two-phase-commit.yaml", "undo dropped"): SHOWN_ANYWAY,
     ("checkout/choreographed-saga.yaml", "tx opened"): "the event is redelivered, and the write has a key",
+    ("checkout/durable-orchestrator.yaml", "cancels dropped"): IN_ORDER,
     ("checkout/durable-orchestrator.yaml", "key removed"): SHOWN_UNNAMED,
     ("gift-card/started-by-the-queue.yaml", "key removed"): SHOWN_ANYWAY,
     ("iot-ingestion/keyed-by-version.yaml", "key removed"): VERSIONED,

@@ -1,5 +1,6 @@
 import Checking
 import LabEngine
+import ProgressGraph
 import Results
 import Testing
 
@@ -103,6 +104,15 @@ struct TemplateTests {
       return violations.contains { !$0.isDeclared && $0.expectations.contains { $0.hasPrefix("all_or_none") } }
     }
     #expect(try !fails("{once: [b]}") && fails("{all_or_none: [[a, b]]}"))
+  }
+
+  @Test func `an anomaly under never fails for a guessed effect too`() throws {
+    let machine = "StartAt: A\nStates: {A: {Type: Task, Resource: '${a}', Retry: [{ErrorEquals: [States.ALL]}]}}"
+    func isDoubled(never code: String) throws -> Bool {
+      let report = try Templates(machine, and: ["headway.yaml": "from: t.yaml\nexpect: {never: [\(code)]}"]).report
+      return report.search?.violations.contains { !$0.isDeclared && $0.code == .dup } == true
+    }
+    #expect(try isDoubled(never: "DUP") && !isDoubled(never: "OOO"))
   }
 
   @Test func `the queues of other clouds`() throws {

@@ -114,7 +114,8 @@ struct PlatformReview {
 
   /// True if the violated expectation is implied rather than written, and concerns a step that the importer guessed.
   private func restsOnGuess(_ violation: ViolationReport) -> Bool {
-    guard !sources.expects(violation.subject), !violation.breaksRidesOut else { return false }
+    let isWritten = sources.expects(violation.subject) || graph.expectations.never.contains(violation.code)
+    guard !isWritten, !violation.breaksRidesOut else { return false }
     let guessed = graph.stepIDs.filter { sources.origin(of: $0) == .guess }.map { graph[$0] }
     guard violation.expectations == ["all_or_none \(violation.subject)"] else {
       return guessed.contains { $0.verb.ownEffect.map { graph[$0] } == violation.subject }

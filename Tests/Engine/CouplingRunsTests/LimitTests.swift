@@ -29,7 +29,9 @@ import Tracing
   @Test func `every limit of the library is true`() throws {
     // A small sample can consist of designs with one or two limits.
     let saga = "checkout/durable-orchestrator.yaml"
-    let counts = try ([saga] + Sweep.sample(Library.names).filter { $0 != saga }).map { try checkLimits(Library.text($0)) }
+    let counts = try ([saga] + Sweep.sample(Library.names).filter { $0 != saga }).map {
+      try checkLimits(Library.text($0))
+    }
     #expect(counts.reduce(0, +) > 2 * counts.count)
   }
 

@@ -107,9 +107,9 @@ struct TemplateTests {
   }
 
   @Test func `an anomaly under never fails for a guessed effect too`() throws {
-    let machine = "StartAt: A\nStates: {A: {Type: Task, Resource: '${a}', Retry: [{ErrorEquals: [States.ALL]}]}}"
     func isDoubled(never code: String) throws -> Bool {
-      let report = try Templates(machine, and: ["headway.yaml": "from: t.yaml\nexpect: {never: [\(code)]}"]).report
+      let overlay = "from: t.yaml\nexpect: {never: [\(code)]}"
+      let report = try Templates(Self.mailer, and: ["headway.yaml": overlay]).report
       return report.search?.violations.contains { !$0.isDeclared && $0.code == .dup } == true
     }
     #expect(try isDoubled(never: "DUP") && !isDoubled(never: "OOO"))

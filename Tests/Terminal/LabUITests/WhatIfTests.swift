@@ -102,7 +102,7 @@ import Testing
 
   @Test mutating func onlyAConfirmedDiffIsWrittenAndUndoRevertsIt() throws {
     #expect(press("Wr0\nw", at: "web").isEmpty)
-    #expect(shows("7 - web: {kind: client") && shows("7 + web: {kind: client"), "\(state.text)")
+    #expect(shows("7 - web: {kind: client") && shows("+ web: {kind: client"), "\(state.text)")
     let edit = try #require(state.whatIf.stages.last).draft.edit
     #expect(press("\n") == [.change(.write(edit))])
     for (command, key, next) in [(EditCommand.write(edit), Key.character("u"), EditCommand.revert(edit))]

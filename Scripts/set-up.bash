@@ -102,13 +102,17 @@ install_package() {
     command -v sudo >/dev/null 2>&1 && sudo -n true >/dev/null 2>&1 || return 1
     as_root='sudo -n'
   fi
-  {
+  unattended() { $as_root env DEBIAN_FRONTEND=noninteractive "$@" </dev/null; }
+  (
     # Steps of CI run at the same time, and a second apt would fail instead of waiting.
     flock 7 2>/dev/null || true
-    $as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq "$1" </dev/null >/dev/null 2>&1 && return
-    $as_root env DEBIAN_FRONTEND=noninteractive apt-get update -qq </dev/null >&2 &&
-      $as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq "$1" </dev/null >&2
-  } 7<"$(command -v apt-get)"
+    # CI stops all steps when one fails. If that ended dpkg halfway, apt would refuse every later installation.
+    trap '' TERM
+    unattended apt-get install -y -qq "$1" >/dev/null 2>&1 && exit
+    # The package lists may be missing, or an earlier installation was killed.
+    unattended dpkg --configure --pending >&2 || true
+    unattended apt-get update -qq >&2 && unattended apt-get install -y -qq "$1" >&2
+  ) 7<"$(command -v apt-get)"
 }
 
 require_everything() {

@@ -92,7 +92,7 @@ extension FaultKind {
   /// The machine or channel that it names, or the two ends of its link. Empty for poison, which names a step.
   public var targets: [FaultTarget] {
     switch self {
-    case .crash(let target, _, _), .pause(let target, _), .hold(let target, _, _): [target]
+    case .crash(let target, _, _), .pause(let target, _), .hold(let target, _, _, _): [target]
     case .down(let node, _), .slow(let node, _, _), .skew(let node, _, _), .deploy(let node, _, _): [.node(node)]
     case .partition(let left, let right, _, _), .message(_, .link(let left, let right)): [left, right]
     case .message(_, .channel(let channel)), .redrive(let channel): [.channel(channel)]
@@ -128,7 +128,8 @@ extension FaultKind {
     case .message(let fault, .link(let from, let to)): .message(fault, .link(from: moved(from), to: moved(to)))
     case .message(let fault, .channel(let id)): .message(fault, .channel(channel(id)))
     case .poison(let id): .poison(step(id))
-    case .hold(let target, let until, let times): .hold(moved(target), until: until.map(step), times: times)
+    case .hold(let target, let until, let times, let length):
+      .hold(moved(target), until: until.map(step), times: times, length: length)
     case .redrive(let id): .redrive(channel(id))
     }
   }

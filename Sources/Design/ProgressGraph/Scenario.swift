@@ -76,7 +76,9 @@ public enum FaultKind: Hashable, Sendable {
   case deploy(NodeID, grace: SimDuration, changes: StepID?)
   /// One piece of work is overtaken: it waits at the fault's point, or without one as it reaches the target, until
   /// others have done a step so many times. `until` nil: until further work has reached the target.
-  case hold(FaultTarget, until: StepID?, times: Int)
+  ///
+  /// With a `length`, it makes a request late instead; see `late`.
+  case hold(FaultTarget, until: StepID?, times: Int, length: SimDuration? = nil)
   /// An operator fixes the consumers, and sends the channel's dead letters back to it. At the point `.at(.start)`, when
   /// nothing is parked yet, it stands for a redrive once the run is at rest.
   case redrive(ChannelID)
@@ -134,8 +136,10 @@ public enum FaultPoint: Hashable, Sendable {
 }
 
 extension FaultKind {
-  /// `times: forever` of a hold, during which deadlines pass and rows age. No file can write it as a number.
-  public static var endlessHold: Int { 1 << 30 }
+  /// A hold that nothing overtakes, and during which deadlines pass and rows age. The length can be `forever`.
+  public static func late(_ target: FaultTarget, by length: SimDuration) -> Self {
+    .hold(target, until: nil, times: .max, length: length)
+  }
 }
 
 extension Scenario.Claim {

@@ -21,16 +21,18 @@ public final class PlannedHold<M: Machine>: Sendable {
   let times: Int
   /// True for a trigger from outside during whose hold deadlines stand still all the same.
   let freezesFor: @Sendable (Action<M>) -> Bool
-  /// True for a request that is made late. Nobody waits for it, so deadlines pass. It is the first hold to be
-  /// abandoned, so that another one can choose the moment at which it comes.
-  let isLate: Bool
+  /// Set for a request that is made late. Nobody waits for it, so deadlines pass. It is the first hold to be abandoned,
+  /// so that another one can choose the moment at which it comes.
+  let length: SimDuration?
+
+  var isLate: Bool { length != nil }
 
   public init(
-    at machines: [MachineID], from start: Sign, nth: Int, until end: Sign, times: Int, isLate: Bool = false,
+    at machines: [MachineID], from start: Sign, nth: Int, until end: Sign, times: Int, length: SimDuration? = nil,
     freezesFor: @escaping @Sendable (Action<M>) -> Bool = { _ in false }
   ) {
     self.freezesFor = freezesFor
-    self.isLate = isLate
+    self.length = length
     (self.machines, self.start, self.nth, self.end, self.times) = (machines, start, nth, end, times)
   }
 }
@@ -187,6 +189,11 @@ extension Simulator {
     holds[hold].freezes = freezes
     noteInjection(of: holds[hold].fault)
     interfere(.heldWork(holds[hold].machine, holds[hold].point))
+    if let length = holds[hold].plan.length {
+      // The request is still to come, so expiries go on.
+      if content.comesFromOutside { outstanding += 1 }
+      if let length = length.finite { schedule(.release(fault: holds[hold].fault), at: now + length) }
+    }
     guard isFrozen, !wasFrozen else { return }
     // Unschedule deadlines, and also disarmed timers: simulated time would jump to those once nothing else is due.
     let deadlines = work.remove { [cluster] due in
@@ -236,6 +243,7 @@ extension Simulator {
     holds[hold].freezes = false
     hasOpenHolds = holds.contains { $0.stage != .over }
     guard let held = holds[hold].held.take() else { return }
+    if holds[hold].plan.isLate, held.content.comesFromOutside { outstanding -= 1 }
     lastDelayed = max(lastDelayed, now)
     interfere(.releasedWork(holds[hold].machine, holds[hold].point))
     schedule(held.content, at: now + held.left)

@@ -53,7 +53,7 @@ public struct Simulator<M: Machine>: Sendable {
     case arrival(number: Int)
     /// An injection of a fault, by its position in the plan of the fault.
     case inject(fault: Int, position: Int32)
-    /// A message held back to be overtaken, which nothing overtook.
+    /// A message held back to be overtaken, which nothing overtook, or the end of a hold with a length.
     case release(fault: Int)
     /// The periodic sync of one of `lazyDisks`.
     case sync(disk: Int)
@@ -378,6 +378,7 @@ extension Simulator {
       noteInjection(of: fault)
       return carryOut(injector.operation(of: fault, at: position))
     case .release(let fault):
+      if let hold = holds.firstIndex(where: { $0.fault == fault }) { release(hold) }
       guard let id = injector.release(fault) else { return nil }
       return action(for: .deliver(id))
     case .sync(let disk):

@@ -48,6 +48,7 @@ import Testing
   @Test(arguments: [
     ("{deploy: shop}", "needs an injection point"), ("{deploy: shop, at: 1s, changes: paid}", "is for durable nodes"),
     ("{hold: shop, before: paid-2, until: piad}", "did you mean `paid`?"), ("{hold: shop, before: paid-2}", "`until`"),
+    ("{hold: shop, before: paid-2, until: work, for: 1h}", "a hold with `for` has no `until`"),
   ])
   func `a fault that cannot be injected says why`(_ fault: String, _ cause: String) {
     let design = text(steps: Self.rewrite, rest: "scenarios: {it: {faults: [\(fault)]}}")

@@ -25,9 +25,12 @@ import Testing
   }
 
   /// The codes that runs without a fault show.
-  private static func races(_ nodes: String..., row: String = ", initial: pending") throws -> Set<AnomalyCode> {
+  private static func races(_ nodes: String..., row: String = ", initial: pending", expect: String = "") throws
+    -> Set<AnomalyCode>
+  {
     let text = """
       max_outage: 1m
+      \(expect)
       rows: {order: {by: order_id, states: [pending, paid, expired]\(row)}}
       nodes: {\(nodes.joined(separator: ", "))}
       """
@@ -58,6 +61,21 @@ import Testing
     let admin = "admin: {kind: client, do: [{call: cancel}]}"
     let cancel = "cancel: {do: [{write: order, older: 30m, to: expired\(Self.guarded)}]}"
     #expect(try Self.races(Self.buyer, Self.carelessWeb, admin, cancel) == [.stale])
+  }
+
+  @Test func `a request comes when its row is old, and has not yet expired`() throws {
+    let buyer = "buyer: {kind: client, do: [{call: shop}, {call: web}]}"
+    let old = "{write: order, from: [pending], older: 30m, to: expired, else: [{stop: fresh}]}"
+    let web = "web: {do: [\(old), {effect: refund}]}"
+    let never = "expect: {never: [refund]}"
+    #expect(try Self.races(buyer, Self.shop, web, row: ", expires: 1h", expect: never) == [.state])
+    #expect(try Self.races(buyer, Self.shop, web, row: ", expires: 20m", expect: never) == [])
+  }
+
+  @Test func `a request without a client comes when the row of an earlier one has expired`() throws {
+    let shop = "shop: {do: [{write: order, from: [missing], to: pending, else: [{stop: known}]}, {effect: ship}]}"
+    #expect(try Self.races(shop, row: ", expires: 1h") == [.dup])
+    #expect(try Self.races(shop, row: "") == [])
   }
 
   @Test func `a row expires between two calls of a client`() throws {

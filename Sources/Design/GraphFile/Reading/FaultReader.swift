@@ -93,9 +93,20 @@ struct FaultReader {
       findings.error(.malformedValue, at: item["hold"] ?? item, "the target of `hold` is `NODE` or `CHANNEL/broker`")
       return nil
     }
-    guard let until = item["until"], let text = until.text else { return nil }
-    let own = node(target)
-    let times = item["times"]?.text == "forever" ? FaultKind.endlessHold : item["times"]?.count ?? 1
+    if let length = item["for"] {
+      guard let other = item.pair("until") ?? item.pair("times") else {
+        return length.limit.map { .late(target, by: $0) }
+      }
+      findings.error(
+        .misplacedKey, at: other.key, "a hold with `for` has no `\(other.name)`", hint: "remove one of them")
+      return nil
+    }
+    guard let until = item["until"] else {
+      findings.error(.missingKey, at: item, "a hold needs `until` or `for`", hint: "such as `until: work` or `for: 1h`")
+      return nil
+    }
+    guard let text = until.text else { return nil }
+    let (own, times) = (node(target), item["times"]?.count ?? 1)
     guard text != "work" else { return .hold(target, until: nil, times: times) }
     return step(steps.find(text, own: own), until, text, own: own, &findings).map {
       .hold(target, until: $0, times: times)

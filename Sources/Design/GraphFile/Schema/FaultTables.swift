@@ -65,10 +65,11 @@ extension StepTables {
       .hold, "A work unit at a node or at `CHANNEL/broker` waits until another has overtaken it.",
       details: "It takes at most one of `before`, `during` and `after`. See [holds](faults.md#holds).",
       [
-        .init("until", .path, required: true, "The step that overtakes it, or `work` for the next work to arrive."),
+        .init("until", .path, "The step that overtakes it, or `work` for the next work to arrive."),
+        .init("times", .count(1...1_000_000), "How often that has to happen.", default: "`1`"),
         .init(
-          "times", .scalar([.word(["forever"]), .count(1...1_000_000)]),
-          "How often that has to happen. With `forever`, time passes until nothing else can happen.", default: "`1`"),
+          "for", .scalar([.word(["forever"]), .duration]),
+          "In place of `until`: how late the work is. `forever` ends when nothing else can happen."),
       ]),
     fault(
       .redrive, "An operator fixes the consumers of a channel, and sends its dead letters back.",

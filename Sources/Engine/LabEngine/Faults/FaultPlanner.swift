@@ -64,7 +64,8 @@ package struct FaultPlanner {
     case .message(let kind, let link):
       return pattern(of: link).map { PlannedFault(.message($0, nth: fault.nth, kind)) }
     case .deploy(let node, let grace, let changes): return plan(fault, deployOf: node, grace: grace, changes: changes)
-    case .hold(let target, let until, let times): return plan(fault, holdAt: target, until: until, times: times)
+    case .hold(let target, let until, let times, let length):
+      return plan(fault, holdAt: target, until: until, times: times, length: length)
     case .redrive(let channel): return plan(fault, redriveOf: channel)
     }
   }
@@ -105,7 +106,8 @@ package struct FaultPlanner {
     return planned
   }
 
-  private func plan(_ fault: Fault, holdAt target: FaultTarget, until: StepID?, times: Int) -> PlannedFault<LabMachine>
+  private func plan(_ fault: Fault, holdAt target: FaultTarget, until: StepID?, times: Int, length: SimDuration?)
+    -> PlannedFault<LabMachine>
   {
     typealias Sign = PlannedHold<LabMachine>.Sign
     let end: Sign = until.map { graph[$0].row == nil ? .point(.after(.step($0))) : .access($0) } ?? .arrival
@@ -113,7 +115,7 @@ package struct FaultPlanner {
     let hasAges = deployment.sharedRows.longestAge > .zero || graph.rows.contains { $0.expires != nil }
     let hold = PlannedHold(
       at: machines(of: target), from: fault.point == .at(.start) ? .arrival : .point(fault.point), nth: fault.nth,
-      until: end, times: times, isLate: times == FaultKind.endlessHold,
+      until: end, times: times, length: length,
       freezesFor: { if case .invoke(_, .tick) = $0 { hasAges } else { false } })
     return PlannedFault(.hold(hold))
   }

@@ -48,10 +48,11 @@ public struct FaultText: Sendable {
       case .message, .poison: []
       case .deploy(_, let grace, let changes):
         [point, entry("grace", grace.exact), entry("changes", changes.map(stepName))]
-      case .hold(let target, let until, let times):
+      case .hold(_, _, _, let length?): [fault.point == .at(.start) ? nil : point, entry("for", length.exact)]
+      case .hold(let target, let until, let times, nil):
         [
           fault.point == .at(.start) ? nil : point, entry("until", name(until, from: target)),
-          entry("times", times == 1 ? nil : times == FaultKind.endlessHold ? "forever" : "\(times)"),
+          entry("times", times == 1 ? nil : "\(times)"),
         ]
       case .redrive: [fault.isRedriveAtRest ? nil : point]
       }
@@ -71,7 +72,7 @@ public struct FaultText: Sendable {
   /// One, or the two sides of a partition.
   private func targets(of kind: FaultKind) -> [String] {
     switch kind {
-    case .crash(let target, _, _), .pause(let target, _), .hold(let target, _, _): [name(target)]
+    case .crash(let target, _, _), .pause(let target, _), .hold(let target, _, _, _): [name(target)]
     case .down(let node, _), .slow(let node, _, _), .skew(let node, _, _), .deploy(let node, _, _): [graph[node].name]
     case .poison(let step): [path(of: step)]
     case .partition(let left, let right, let isOneWay, _):
@@ -102,7 +103,7 @@ public struct FaultText: Sendable {
       case .crash(let target, _, _), .pause(let target, _): [name(target)]
       case .down(let node, _), .slow(let node, _, _), .skew(let node, _, _): [graph[node].name]
       case .deploy(let node, _, let changes): [graph[node].name] + (changes.map { [stepName($0)] } ?? [])
-      case .hold(let target, let until, _): [name(target), name(until, from: target)]
+      case .hold(let target, let until, _, _): [name(target), name(until, from: target)]
       case .poison(let step): [path(of: step)]
       case .partition(let left, let right, _, _), .message(_, .link(let left, let right)):
         [end(left), name(left), end(right), name(right)]

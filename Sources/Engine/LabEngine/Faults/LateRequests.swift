@@ -1,6 +1,6 @@
 package import GraphNodes
 import MachineContract
-import Primitives
+package import Primitives
 import ProgressGraph
 
 /// Where the requests of a run could have waited until its rows had aged (docs/rows.md#late-requests).
@@ -24,13 +24,18 @@ package struct LateRequests: Sendable {
     if firstAging == nil, update.isExpiry || update.age > .zero { firstAging = position }
   }
 
-  /// The places of each request that accesses a row afterwards, in the order of the run. None unless a row can age.
-  package static func places(in order: AccessOrder, _ deployment: Deployment) -> [Place] {
+  /// How late a request can be: beyond all the ages that the design tells apart, and between each two of them.
+  package static func lengths(in deployment: Deployment) -> [SimDuration] {
     // Some request is too late for any window, and a restart empties memory. Both are left to the faults.
-    let hasLifetime = deployment.graph.rows.contains { row in
-      row.expires != nil && !row.isInMemory && row.owner.map { deployment[$0].kind } != .stream
-    }
-    guard hasLifetime || deployment.sharedRows.longestAge > .zero else { return [] }
+    let lasting = deployment.graph.rows.filter { !$0.isInMemory && $0.owner.map { deployment[$0].kind } != .stream }
+    let stated = lasting.compactMap(\.expires) + deployment.graph.steps.compactMap(\.row?.older)
+    let ages = stated.filter { $0 > .zero }.withoutRepeats.sorted()
+    guard !ages.isEmpty else { return [] }
+    return [.forever] + zip(ages, ages.dropFirst()).map { SimDuration(microseconds: ($0 + $1).microseconds / 2) }
+  }
+
+  /// The places of each request that accesses a row afterwards, in the order of the run.
+  package static func places(in order: AccessOrder) -> [Place] {
     let accesses = order.events.indices.filter { order.events[$0].access != nil }
     let places = accesses.grouped { order.events[$0].root }.flatMap { positions -> [Place] in
       let root = order.events[positions[0]].root

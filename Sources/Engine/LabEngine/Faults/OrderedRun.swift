@@ -29,7 +29,7 @@ package struct OrderedRun: Sendable {
   ///
   /// - Returns: nil if this run is already past that end.
   package mutating func fork(endingLastHoldLike fault: Fault, pace: () -> Pace) -> OrderedRun? {
-    guard case .hold(_, let until, let times) = fault.kind,
+    guard case .hold(_, let until, let times, _) = fault.kind,
       case .hold(let plan)? = FaultPlanner(deployment: execution.deployment).plan(fault)?.trigger
     else { preconditionFailure("\(fault.text) is no hold") }
     run(while: { $0.passesOfLastHold(by: until).map { $0 < times - 1 } ?? true }, pace: pace)

@@ -9,8 +9,11 @@ extension RaceSearch {
     let nth: Int
     var until: StepID?
     var times: Int
+    var length: SimDuration?
 
-    var fault: Fault { Fault(kind: .hold(target, until: until, times: times), point: point, nth: nth, text: "") }
+    var fault: Fault {
+      Fault(kind: .hold(target, until: until, times: times, length: length), point: point, nth: nth, text: "")
+    }
   }
 
   /// The delays (`hold` faults) that force one interleaving.

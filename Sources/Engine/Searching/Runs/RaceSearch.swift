@@ -201,20 +201,24 @@ struct RaceSearch: Sendable {
 
   // MARK: Late requests
 
-  /// Each request late at each of its places. Where a write tests an age, one late request can race with another.
+  /// Each request late at each of its places, by each length. Where a write tests an age, two late ones can race.
   private func lateSchedules(in order: AccessOrder) -> [Schedule] {
-    let places = LateRequests.places(in: order, setup.deployment)
+    let lengths = LateRequests.lengths(in: setup.deployment)
+    guard !lengths.isEmpty else { return [] }
+    let places = LateRequests.places(in: order)
     var groups = places.map { [$0] }
     if setup.deployment.graph.steps.contains(where: { $0.row?.older != nil && $0.row?.visit == nil }) {
       for (count, second) in places.enumerated() {
         groups += places.prefix(count).filter { $0.root != second.root }.map { [$0, second] }
       }
     }
-    return groups.map { group in
-      let holds = group.map(\.gate).map {
-        Hold(target: setup.menu.end($0.machine), point: $0.point, nth: $0.nth, until: nil, times: FaultKind.endlessHold)
+    return lengths.flatMap { length in
+      groups.map { group in
+        let holds = group.map(\.gate).map {
+          Hold(target: setup.menu.end($0.machine), point: $0.point, nth: $0.nth, times: .max, length: length)
+        }
+        return Schedule(holds: holds, lateRoots: group.map(\.root))
       }
-      return Schedule(holds: holds, lateRoots: group.map(\.root))
     }
   }
 

@@ -93,8 +93,11 @@ import Testing
           trigger: cron 15m
           do: [{scan: order, in: [pending], older: 30m, do: [{write: order, from: [pending], to: expired, else: []}]}]
       """
-    let assumption = "no request comes when its initial `order` is old"
+    let assumption = "a request without a client arrives before its `order` is old"
     #expect(try check(design).text.contains(assumption))
+    let webhook = "\n  stripe: {kind: external, do: [{call: web}]}"
+    let visitor = "\n  visitor: {kind: client, do: [{call: catalog}]}\n  catalog: {do: [{compute: list}]}"
+    #expect(try check(design + webhook + visitor).text.contains(assumption))
     #expect(try !check(design + "\n  buyer: {kind: client, do: [{call: web}]}").text.contains(assumption))
   }
 

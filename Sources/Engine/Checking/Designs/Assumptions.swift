@@ -106,13 +106,20 @@ extension Graph {
 
   /// Without a client, an `initial` row begins as its request arrives, so no hold can make that request late for it.
   private var promptnessAssumption: String? {
-    guard !nodes.contains(where: { $0.kind == .client }) else { return nil }
     let aging = steps.compactMap(\.row).filter { access in
       guard access.older != nil, let row = access.declared else { return false }
       return access.selects(rows[row].initial)
+    }.compactMap(\.declared)
+    guard !aging.isEmpty else { return nil }
+    let index = GraphIndex(self)
+    let starts = workflow.entryPoints.flatMap(index.handlers(of:)).filter {
+      self[self[$0].node].kind != .client && !self[$0].isFiredByTimer
     }
-    let names = aging.compactMap(\.declared).map { self[rows[$0].name] }
-    return names.isEmpty ? nil : "no request comes when its initial \(list(names)) is old (add a client to try that)"
+    let reached = Set(index.flow().reached(from: starts.map(\.index)))
+    let used = steps.filter { reached.contains($0.handler.index) }.compactMap(\.row?.declared)
+    let names = aging.filter(used.contains).map { self[rows[$0].name] }
+    guard !names.isEmpty else { return nil }
+    return "a request without a client arrives before its \(list(names)) is old (add a client to try a late one)"
   }
 
   /// A write with `from` is never stale, even if it lists every state and so tests only that the row exists.

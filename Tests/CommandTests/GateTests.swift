@@ -84,12 +84,33 @@ import Testing
     #expect(try !run(["diff", "before.yaml", "design.yaml", "--budget", "10m"]).output.contains("a run shows it"))
   }
 
-  @Test(arguments: ["{write: pay, to: known}", "{tx: [{write: pay, to: known}, {send: hooks, delay: 5s}]}"])
-  func `a crash that loses its recovery is new, although another crash of the handler is known`(step: String) throws {
+  @Test(arguments: [
+    ("{write: pay, to: known}", "pay=known"),
+    ("{tx: [{write: pay, to: known}, {send: hooks, delay: 5s}]}", "pay=known"),
+    ("{call: ledger, retry: 9}", "ledger"),
+  ])
+  func `a crash that loses its recovery is new, although another is known`(step: String, change: String) throws {
+    let ledger = "  ledger: {managed: true, do: [{write: pay, from: [missing], to: known, else: []}]}\n"
     let design = Self.webhook.replacing("{write: pay, to: known}", with: step)
+      .replacing("  hook:", with: (change == "ledger" ? ledger : "") + "  hook:")
     try edit(design, to: design.replacing("from: [known], to: paid", with: "from: [paid], to: paid"))
     let check = try run(Self.gate + ["--format", "concise"])
-    #expect(check.status == 1 && check.output.contains("a crash at `web` that follows `pay=known`"), "\(check.output)")
+    #expect(check.status == 1 && check.output.contains("a crash at `web` that follows `\(change)`"), "\(check.output)")
+  }
+
+  @Test(arguments: ["text", "concise", "github"])
+  func `a failure that has become worse is described by its new run`(format: String) throws {
+    let design = """
+      nodes:
+        web: {kind: client, do: [{call: shop}]}
+        shop: {do: [{parallel: [[{call: pay}], [{call: ship}]]}]}
+        pay: {do: [{effect: charge, key: id}]}
+        ship: {managed: true, do: [{effect: parcel, key: id}]}
+      expect: {all_or_none: [[charge, parcel]]}
+      """
+    try edit(design, to: design.replacing("managed: true, ", with: ""))
+    let check = try run(Self.gate + ["--format", format])
+    #expect(check.status == 1 && check.output.contains("only `charge` took effect"), "\(check.output)")
   }
 
   @Test func `a new way fails, with a run that the old design survives`() throws {

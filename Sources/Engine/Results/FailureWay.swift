@@ -14,7 +14,7 @@ public struct Ending: Hashable, Codable, Sendable {
 /// The moment right after a node has made a lasting change.
 public struct CrashWindow: Hashable, Codable, Sendable {
   public let node: String
-  /// An effect, a channel, a row or `ROW=STATE`. Unlike a step's label, it stays the same when steps are added.
+  /// An effect, a channel, a callee, a row or `ROW=STATE`. Unlike a step's label, it survives added steps.
   public let change: String
 
   public init(node: String, change: String) {

@@ -12,7 +12,12 @@ extension GraphReport {
     // The violations of sections are traced when they are confirmed on the whole design.
     guard search?.sections == nil, var tracer = FailureTracer(loaded, options) else { return }
     switch (form.format, form.detail) {
-    case (.json, _), (.concise, _), (.text, .verdict): return
+    case (.text, .verdict): return
+    case (.json, _), (.concise, _):
+      // These print no trace. But a failure that has become worse shows another run, whose damage can differ.
+      let worse = (search?.violations ?? []).enumerated().filter { $1.worsening != nil }.map(\.offset)
+      tracer.trace(violations: worse, scenarios: [], in: &self, pace: pace)
+      for position in worse { search?.violations[position].trace = [] }
     case (.text, .short):
       let wanted = printedRuns(withAdvice: false)
       tracer.isBrief = true

@@ -98,6 +98,10 @@ extension Graph {
     let step = self[id]
     if let channel = step.verb.output { return self[channel].name }
     if case .effect(let name, _) = step.verb { return self[name] }
+    // What the callee has changed lasts too.
+    if let callee = step.verb.callee.map({ self[$0] }) {
+      return self[callee.node].name + (callee.name.map { ".\($0)" } ?? "")
+    }
     guard step.writesRow, let name = step.rowName else { return nil }
     guard case .set(let state) = step.row?.change, let row = step.row?.declared else { return self[name] }
     return "\(self[name])=\(rows[row].name(of: state))"

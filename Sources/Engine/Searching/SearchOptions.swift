@@ -1,3 +1,4 @@
+package import Primitives
 package import ProgressGraph
 package import Results
 
@@ -18,6 +19,8 @@ package struct SearchOptions: Sendable {
   package var scope: FaultScope?
   /// The faults to try, by site; nil for all.
   package var onlySites: Set<NamedFault.Site>?
+  /// If set, only the faults at these nodes and on their links are tried.
+  package var onlyNodes: [NodeID]?
   /// If set, no race is tried, and no other load. It tests an edit of a design that is too large for more.
   package var onlyLoad: Load?
   /// If true, no race is tried, and the search counts as bounded.

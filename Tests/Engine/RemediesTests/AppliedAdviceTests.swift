@@ -74,16 +74,27 @@ import Testing
       options.isTraced = false
       let report = Lab.check(loaded, options) { $0.tried < 2_000 ? .goOn : .stop }
       guard report.search?.violations.isEmpty == false else { return .skipped("nothing is found") }
-      var tested = 0
-      try withKnownIssue("the advice `work: durable` leaves an undo unreached, and does not say so") {
-        tested = try checkEntries(of: loaded, report, text).tested
-      } when: {
-        seed == 66
-      } matching: { issue in
-        issue.comments.contains { $0.rawValue.contains("unreachableStep `une4`") }
-      }
-      return tested > 0 ? .checked : .skipped("no advice covers every fault")
+      return try checkEntries(of: loaded, report, text).tested > 0 ? .checked : .skipped("no advice covers every fault")
     }
+  }
+
+  @Test func `advice on a design that is too large for a whole search names the step that it disables`() throws {
+    let design = """
+      nodes:
+        web: {kind: client, do: [{call: shop, timeout: none}]}
+        shop: {do: [{call: pay, retry: 1, on_error: [{write: flagged}]}]}
+        pay: {do: [{effect: charge, key: id}]}
+      """
+    let draft = try #require(Draft(load(design)))
+    let survey = AdviceSurvey(of: draft, idealLogs, mostActions: 1) { .goOn }
+    try #require(survey.whole == nil)
+    func disabled(byRetry value: YamlValue) -> [String] {
+      let retry = Change(.retry, "shop -> pay", [.set(.step(node: "shop", handler: nil, label: "pay"), "retry", value)])
+      let usual = NamedLoad(draft.graph.usualLoad, in: draft.graph)
+      return survey.disabledSteps(in: draft.making([retry]), under: usual).flatMap(\.lostSteps).map(\.label)
+    }
+    #expect(disabled(byRetry: "forever") == ["flagged"])
+    #expect(disabled(byRetry: .count(2)) == [])
   }
 
   @Test func `the fix of an entry removes that entry, and so does accepting its risk`() {

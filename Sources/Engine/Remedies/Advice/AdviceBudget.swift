@@ -13,6 +13,8 @@ public struct AdviceBudget: Sendable {
   static let trialsOfRun = 600_000
   /// Besides: the runs that show which other problems an advice ends. Most of it is the charge for their setup.
   static let otherEndings = 3_000_000
+  /// Besides, for a large design: the searches that show which steps an advice disables.
+  static let reachability = 600_000
   /// Added for an overload, each of whose trials repeats the whole load.
   static let overload = 4_000_000
 

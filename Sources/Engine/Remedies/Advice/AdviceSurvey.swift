@@ -1,5 +1,6 @@
 import GraphNodes
 import LabEngine
+import Primitives
 import ProgressGraph
 import Results
 import Searching
@@ -14,6 +15,7 @@ final class AdviceSurvey {
   /// Of a search of every fault, once there was one.
   private var coverage: CoverageReport?
   private var cost = 0
+  private var leftForReachability = AdviceBudget.reachability
   private lazy var deployment = Deployment(draft.graph, logs: options.logs.deployed)
 
   private static let mostActionsWithRaces = 1_000_000
@@ -63,6 +65,29 @@ final class AdviceSurvey {
     return behavior.disabledSteps(in: edited, unreached: unreached, before: before)
   }
 
+  /// For a design that is too large for a `whole` search: what the faults around the edited nodes reach on one load,
+  /// and no longer do after the edits.
+  func disabledSteps(in edited: Draft, under load: NamedLoad) -> [BehaviorChange] {
+    guard whole == nil, edited.changes.mayDisableSteps(of: draft.graph) else { return [] }
+    let names = edited.changes.flatMap(\.editedNodes)
+    guard draft.graph.hasNestedSteps(inOrBefore: names) else { return [] }
+    func unreachedSteps(of design: Draft) -> [StepName]? {
+      let deployment = Deployment(design.graph, logs: options.logs.deployed)
+      let graph = deployment.graph
+      let own = graph.nodeIDs.filter { names.contains(graph[$0].name) }
+      let callees = graph.steps.filter { own.contains(graph[$0.handler].node) }.compactMap(\.verb.callee)
+      guard leftForReachability > 0 else { return nil }
+      let survey = FaultSurvey(
+        of: deployment, seed: options.seed, around: own + callees.map { graph[$0].node }, under: load.load(in: graph),
+        budget: &leftForReachability)
+      return survey?.coverage?.unreachedSteps(of: design.graph)
+    }
+    guard let unreached = unreachedSteps(of: edited), !unreached.isEmpty, let before = unreachedSteps(of: draft) else {
+      return []
+    }
+    return behavior.disabledSteps(in: edited, unreached: unreached, before: before)
+  }
+
   /// The actions of its searches since the last call.
   func takeCost() -> Int { exchange(&cost, with: 0) }
 
@@ -72,5 +97,15 @@ final class AdviceSurvey {
     let found = FaultSurvey(of: deployment, seed: options.seed, at: sites, under: load, budget: &left)
     coverage = coverage ?? found?.coverage
     return found?.harms
+  }
+}
+
+extension Graph {
+  /// True if one of these nodes, or one that calls them, has a branch or an undo that an edit of them could cut off.
+  fileprivate func hasNestedSteps(inOrBefore names: [String]) -> Bool {
+    let own = nodeIDs.filter { names.contains(self[$0].name) }
+    let calls = stepIDs.filter { self[$0].verb.callee.map { own.contains(self[$0].node) } == true }
+    let nodes = own + calls.map(node(of:))
+    return stepIDs.contains { self[$0].parent != nil && nodes.contains(node(of: $0)) }
   }
 }

@@ -94,6 +94,9 @@ final class RunGoal: Goal {
     advice.remainingFindings = best.findings.map { findings[$0].code }
     advice.coversEveryFault = !advice.remedies.isEmpty && self.survey?.whole != nil
     advice.behaviorChanges = behaviorChanges(in: best)
+    if pace() == .goOn {
+      advice.behaviorChanges += self.survey?.disabledSteps(in: best.draft, under: failure.load) ?? []
+    }
     return advice
   }
 

@@ -107,6 +107,28 @@ public struct Change: Hashable, Sendable {
   var size: Int { words + (kind == .durable ? 2 : 0) }
 }
 
+extension Change {
+  /// The nodes in which it sets or removes a key.
+  var editedNodes: [String] {
+    operations.compactMap { operation in
+      switch operation {
+      case .set(let part, _, _), .remove(let part, _): part.node
+      case .append, .rename, .annotate, .replace, .group, .move, .handOff, .insert, .nameHandler: nil
+      }
+    }
+  }
+}
+
+extension Change.Part {
+  fileprivate var node: String? {
+    switch self {
+    case .node(let name), .reader(let name, _), .step(let name, _, _): name
+    case .channel: nil
+    case .path(let keys): keys.first == "nodes" ? keys.dropFirst().first : nil
+    }
+  }
+}
+
 extension Change.Operation {
   static func set(_ path: [String], to value: YamlValue) -> Self {
     .set(.path(path.dropLast()), path.last ?? "", value)

@@ -1,6 +1,6 @@
 package import GraphNodes
 package import LabEngine
-import Primitives
+package import Primitives
 package import ProgressGraph
 import Properties
 package import Results
@@ -12,22 +12,24 @@ package struct FaultSurvey {
   package let failing: [RunPlan]
   /// Empty if there is such a run.
   package let harms: [RunHarms]
-  /// Nil unless every fault was tried.
+  /// Nil if the search ended early, or was limited to `sites`.
   package let coverage: CoverageReport?
 
   /// Nil if the search exceeds its budget, and has found nothing.
   ///
   /// - Parameters:
   ///   - sites: the faults to try, each at all the lengths that this design calls for; nil for every fault.
+  ///   - nodes: as `SearchOptions.onlyNodes`.
   ///   - load: as `SearchOptions.onlyLoad`.
   ///   - budget: the number of actions left for all runs.
   package init?(
     of deployment: Deployment, seed: UInt64, for failures: [FailureID] = [], at sites: Set<NamedFault.Site>? = nil,
-    under load: Load? = nil, budget: inout Int
+    around nodes: [NodeID]? = nil, under load: Load? = nil, budget: inout Int
   ) {
     let graph = deployment.graph
     var options = SearchOptions(seed: seed)
     options.onlySites = sites
+    options.onlyNodes = nodes
     options.onlyLoad = load
     options.mostSteps = budget
     options.notesHarms = true

@@ -72,6 +72,11 @@ struct FaultSelector {
     if let wanted = options.onlySites {
       selection.omit(.notRequested) { !wanted.contains(setup.menu.texts.site(of: $0.offer.fault)) }
     }
+    if let wanted = options.onlyNodes?.map(FaultTarget.node) {
+      selection.omit(.notRequested) {
+        !$0.offer.fault.kind.ends(in: setup.deployment.graph).contains(where: wanted.contains)
+      }
+    }
     return selection
   }
 

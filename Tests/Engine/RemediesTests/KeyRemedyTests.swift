@@ -23,6 +23,22 @@ import Testing
     #expect(try keyingLastStep(of: text).contains("# in code: key (joined with the request's id)"))
   }
 
+  @Test(arguments: [
+    ("user_id", "[]", "request_id"), ("user_id", "[checkout_id]", "checkout_id"), ("order_id", "[]", "order_id"),
+  ])
+  func `a charge does not take the key of a row that many requests use`(key: String, unique: String, field: String)
+    throws
+  {
+    let text = """
+      workflow: {unique: \(unique)}
+      nodes:
+        web: {kind: client, do: [{call: shop, retry: 2}]}
+        shop: {do: [{write: emptied, key: \(key)}, {effect: charge}]}
+      expect: {once: [charge, emptied]}
+      """
+    #expect(Proposer(try #require(Draft(load(text))), about: ["shop"]).keyFields == [field])
+  }
+
   @Test(arguments: [("", "once: [{payout: transfer_id}]"), ("to: closed, ", "key: account_id")])
   func `an effect keeps its key unless its work uses up the row`(change: String, edit: String) throws {
     let text = """

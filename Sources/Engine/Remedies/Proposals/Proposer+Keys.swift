@@ -15,7 +15,7 @@ extension Proposer {
   /// The fields to try as an idempotency key: one by which the file already deduplicates, or else a placeholder. If
   /// some load shares the former, both are tried.
   var keyFields: [String] {
-    let ids = fields.ids(ofRequestsAt: steps)
+    let ids = borrowableIDs(at: steps)
     if let own = ids.first(where: namesOneTrigger) { return [graph[own]] }
     // Requests that have an order are different work, although they share its field.
     let unordered = ids.filter { !graph.expectations.ordered.map(\.field).contains($0) }
@@ -25,6 +25,16 @@ extension Proposer {
   /// Records of which a request makes one. A key that is named after any other, such as `account_id`, would be taken
   /// for a real field that many requests share.
   private static let recordsOfOneRequest = ["order", "payment", "booking", "transfer", "job"]
+
+  /// The ids that a new key at these steps can take over, with those under `unique` first. The key of a write can also
+  /// name a row that many requests use, such as a cart by `user_id`. On a charge, that drops the user's next order.
+  private func borrowableIDs(at steps: [StepID]) -> [NameID] {
+    let usual = ["id"] + (Self.recordsOfOneRequest + ["request"]).map { $0 + "_id" }
+    let ofOtherSteps = graph.stepIDs.filter { !isWrite($0) }.compactMap { graph[$0].verb.identity }
+    let ids = fields.ids(ofRequestsAt: steps)
+    let borrowed = ids.filter { ofOtherSteps.contains($0) || usual.contains(graph[$0]) }
+    return (ids.filter(graph.workflow.unique.contains) + borrowed).withoutRepeats
+  }
 
   /// A name for the id of a request, which no field has that requests can share.
   private var placeholderKey: String {
@@ -170,7 +180,7 @@ extension Proposer {
     let ownKey = graph[id].verb.key.flatMap { graph.isFresh($0) ? nil : $0 }
     let isCountedByID = ownKey.map { $0 == field } ?? fields.ids(ofRequestsAt: [id]).contains(field)
     guard !isCountedByID, !fields.usesUpRow(by: field, at: id) else { return nil }
-    let key = YamlValue.string((ownKey ?? fields.ids(ofRequestsAt: [id]).first).map { graph[$0] } ?? placeholderKey)
+    let key = YamlValue.string((ownKey ?? borrowableIDs(at: [id]).first).map { graph[$0] } ?? placeholderKey)
     let count = Change.Operation.set(entry, to: [graph[effect]: key])
     var change =
       ownKey == nil

@@ -71,7 +71,7 @@ extension ObservedBehavior.Work {
   /// Nil if no other request did this work.
   fileprivate func excluding(requests: [Int]) -> Self? {
     var rest = self
-    rest.shares.removeAll { requests.contains(RootNumber($0.root).ordinal) }
+    rest.shares.removeAll { RootNumber($0.root).request.map(requests.contains) == true }
     return rest.shares.isEmpty ? nil : rest
   }
 }

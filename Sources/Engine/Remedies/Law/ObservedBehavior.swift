@@ -113,9 +113,9 @@ struct ObservedBehavior {
 
   private mutating func noteRefusal(in observation: WorkObservation, _ graph: Graph) {
     guard case .row(let event) = observation, event.outcome == .refused, case .add = graph[event.step].row?.change,
-      let row = graph[event.step].rowName
+      let row = graph[event.step].rowName, let request = RootNumber(event.unit.root).request
     else { return }
-    refusals.append((graph[row], RootNumber(event.unit.root).ordinal))
+    refusals.append((graph[row], request))
   }
 
   private mutating func noteAnswer(in observation: WorkObservation, _ graph: Graph) {
@@ -150,6 +150,11 @@ struct ObservedBehavior {
   func exchange(with callee: String, for root: UInt64) -> Int? {
     exchanges.firstIndex { $0.callee == callee && RootNumber($0.root).ordinal == RootNumber(root).ordinal }
   }
+}
+
+extension RootNumber {
+  /// Its number in the load. Nil for a timer, whose firings have numbers of their own.
+  var request: Int? { if case .tick = self { nil } else { ordinal } }
 }
 
 extension GraphIndex {

@@ -89,7 +89,7 @@ extension CalmRun {
     let hasMarker = design.steps(of: step.handler).map { graph[$0] }.contains {
       $0.writesRow && $0.row?.field == counting.field && isMarker($0)
     }
-    return counting.isStated || (movesRow || hasMarker && violations.contains(.dup)) && step.verb.key == nil
+    return counting.isStated || (movesRow || hasMarker && duplicates.contains(piece.name)) && step.verb.key == nil
   }
 
   /// True for the write of a row whose handler ends if it finds that row.

@@ -53,6 +53,8 @@ struct CalmRun {
   private(set) var failedRequests: Set<Int> = []
   /// The anomalies that break an expectation.
   private(set) var violations: Set<AnomalyCode> = []
+  /// The subjects of those that are duplicates.
+  private(set) var duplicates: Set<String> = []
   /// When the last step of a request began.
   private(set) var end = SimInstant.start
 
@@ -101,6 +103,8 @@ struct CalmRun {
         }
       }
       run.violations = Set(execution.judgement.violations.map(\.cause.code))
+      let failures = execution.judgement.violations.map { FailureID($0.cause, in: deployment.graph) }
+      run.duplicates = Set(failures.filter { $0.code == .dup }.map(\.subject))
       return run
     }
     return nil

@@ -41,8 +41,10 @@ final class RepeatAnswers {
     return isSingle && run.starts?.count ?? 1 == 1 && !run.faults.contains { $0.text.hasPrefix("{hold") }
   }
 
-  /// The writes, effects and calls to externals that are counted under this name.
-  func steps(named name: String) -> [StepID] { graph.stepIDs.filter { self.name(of: $0) == name } }
+  /// The writes, effects, calls to externals and messages that are counted under this name.
+  func steps(named name: String) -> [StepID] {
+    graph.stepIDs.filter { (self.name(of: $0) ?? graph[$0].verb.output.map { graph[$0].name }) == name }
+  }
 
   func name(of step: StepID) -> String? {
     guard let callee = graph[step].verb.callee else { return graph[step].effect.map { graph[$0] } }

@@ -13,8 +13,7 @@ import Testing
   private static let exceptions: [String: (String, Comment)] = [
     "video-transcode/one-function.yaml": (
       "only the map repeats published", "the step has no key, but a second attempt exceeds `max_runtime` before it"
-    ),
-    "seed 150": ("coupling misses ch0 under []", "`coupling` omits this repeat, which needs no fault and no retry"),
+    )
   ]
 
   @Test func `coupling, the map and check agree about the library`() {

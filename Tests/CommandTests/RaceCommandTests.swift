@@ -29,7 +29,7 @@ import Testing
   @Test func `check prints the race, and a command that repeats it`() throws {
     let check = try run(["check", "shop.yaml", "--logs", "ideal", "-v"])
     let words = check.output.split(whereSeparator: \.isWhitespace).joined(separator: " ")
-    #expect(check.status == 1 && words.contains("(the triggers share only `sku`)"))
+    #expect(check.status == 1 && words.contains("(the requests share only `sku`)"))
     #expect(words.contains("a race, which needs no fault") && words.contains("The race on `stock` for sku-1:"))
     #expect(check.output.contains("\nraces        all "))
     let line = try #require(check.output.split(separator: "\n").first { $0.contains("--same sku") })

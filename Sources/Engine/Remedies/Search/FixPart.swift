@@ -98,7 +98,7 @@ extension Problem {
     return !([self] + merged).contains { part in
       others.contains { other in
         guard other.subject == part.subject else { return false }
-        // A scenario's code is the first of its outcome, and one node can have two findings of a rule.
+        // A scenario's code changes with its outcome, and one node can have two findings of a rule.
         if part.scenario != nil { return other.scenario != nil }
         return other.code == part.code && other.marks.first == part.marks.first
       }

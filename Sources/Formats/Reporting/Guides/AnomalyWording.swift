@@ -22,7 +22,7 @@ struct AnomalyWording {
   var remedy: String {
     switch code {
     case .dup:
-      "give the step a `key` and its node `work: idempotent`, or do it inside a `tx`. "
+      "give the step a `key` and its node `work: idempotent`, or put a `write` or message inside a `tx`. "
         + "Against a race, write a row with `if: unchanged` before the step"
     case .lost:
       "store the work until it is done: send it through a queue, or make the node `work: durable`"

@@ -39,6 +39,6 @@ extension ViolationReport {
   private var fieldWords: String? {
     guard let same else { return nil }
     if same.isEmpty { return "with a single request" }
-    return "the triggers share only \(enumerated(same.map { "`\(clipped($0))`" }))"
+    return "the requests share only \(enumerated(same.map { "`\(clipped($0))`" }))"
   }
 }

@@ -24,15 +24,18 @@ public final class PlannedHold<M: Machine>: Sendable {
   /// Set for a request that is made late. Nobody waits for it, so deadlines pass. It is the first hold to be abandoned,
   /// so that another one can choose the moment at which it comes.
   let length: SimDuration?
+  /// For how long the run has to wait for a late request: its `length`, or until the rows have expired.
+  let longestWait: SimDuration
 
   var isLate: Bool { length != nil }
 
   public init(
     at machines: [MachineID], from start: Sign, nth: Int, until end: Sign, times: Int, length: SimDuration? = nil,
-    freezesFor: @escaping @Sendable (Action<M>) -> Bool = { _ in false }
+    lifetimeOfRows: SimDuration = .zero, freezesFor: @escaping @Sendable (Action<M>) -> Bool = { _ in false }
   ) {
     self.freezesFor = freezesFor
     self.length = length
+    longestWait = length?.finite ?? lifetimeOfRows
     (self.machines, self.start, self.nth, self.end, self.times) = (machines, start, nth, end, times)
   }
 }
@@ -152,7 +155,7 @@ extension Simulator {
     }
     guard let hold = holds.firstIndex(where: { $0.stage == .due && $0.machine == machine && $0.since == steps })
     else { return false }
-    begin(hold, content, left: wait, freezes: !holds[hold].plan.isLate)
+    begin(hold, content, left: wait, freezes: true)
     return true
   }
 
@@ -186,10 +189,11 @@ extension Simulator {
   private mutating func begin(_ hold: Int, _ content: Content, left: SimDuration, freezes: Bool) {
     let wasFrozen = isFrozen
     (holds[hold].stage, holds[hold].held) = (.holding, (content, left))
-    holds[hold].freezes = freezes
+    holds[hold].freezes = freezes && !holds[hold].plan.isLate
     noteInjection(of: holds[hold].fault)
     interfere(.heldWork(holds[hold].machine, holds[hold].point))
     if let length = holds[hold].plan.length {
+      lateUntil = max(lateUntil, now + holds[hold].plan.longestWait)
       // The request is still to come, so expiries go on.
       if content.comesFromOutside { outstanding += 1 }
       if let length = length.finite { schedule(.release(fault: holds[hold].fault), at: now + length) }
@@ -244,6 +248,7 @@ extension Simulator {
     hasOpenHolds = holds.contains { $0.stage != .over }
     guard let held = holds[hold].held.take() else { return }
     if holds[hold].plan.isLate, held.content.comesFromOutside { outstanding -= 1 }
+    if !holds.contains(where: { $0.stage == .holding && $0.plan.isLate }) { lateUntil = .start }
     lastDelayed = max(lastDelayed, now)
     interfere(.releasedWork(holds[hold].machine, holds[hold].point))
     schedule(held.content, at: now + held.left)

@@ -15,8 +15,9 @@ extension Simulator {
     guard expiriesInFlight == expiries + lazyDisks.count(where: { $0.isSyncScheduled }) else {
       return "`expiriesInFlight` counts expiry timers and periodic syncs"
     }
-    guard outstanding == dues.count(where: { $0.comesFromOutside }) else {
-      return "`outstanding` counts the scheduled inputs and faults"
+    let lateInputs = holds.count { $0.plan.isLate && $0.held?.content.comesFromOutside == true }
+    guard outstanding == dues.count(where: { $0.comesFromOutside }) + lateInputs else {
+      return "`outstanding` counts the scheduled inputs and faults, and the late requests"
     }
     guard lazyDisks.allSatisfy({ $0.unsynced.isEmpty || !cluster[$0.machine].isHoldingMessages }) else {
       return "a message does not wait for a periodic sync"

@@ -37,6 +37,9 @@ public struct Simulator<M: Machine>: Sendable {
   /// From when nothing is broken or late any more.
   public var endOfFaults: SimInstant { max(lastFault, lastDelayed) }
 
+  /// While a request is held late: the time that the run must be allowed to reach.
+  public internal(set) var lateUntil = SimInstant.start
+
   public internal(set) var injector = FaultInjector<M>()
   /// Interferences since the action before the last one.
   public internal(set) var interferences: [Interference<M>] = []

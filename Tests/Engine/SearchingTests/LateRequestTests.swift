@@ -69,13 +69,26 @@ import Testing
     let web = "web: {do: [\(old), {effect: refund}]}"
     let never = "expect: {never: [refund]}"
     #expect(try Self.races(buyer, Self.shop, web, row: ", expires: 1h", expect: never) == [.state])
+    let later = web.replacing("30m", with: "3d")
+    #expect(try Self.races(buyer, Self.shop, later, row: ", expires: 30d", expect: never) == [.state])
     #expect(try Self.races(buyer, Self.shop, web, row: ", expires: 20m", expect: never) == [])
   }
 
-  @Test func `a request without a client comes when the row of an earlier one has expired`() throws {
+  @Test(arguments: ["1h", "30d"])
+  func `a request without a client comes when the row of an earlier one has expired`(lifetime: String) throws {
     let shop = "shop: {do: [{write: order, from: [missing], to: pending, else: [{stop: known}]}, {effect: ship}]}"
-    #expect(try Self.races(shop, row: ", expires: 1h") == [.dup])
+    #expect(try Self.races(shop, row: ", expires: \(lifetime)") == [.dup])
     #expect(try Self.races(shop, row: "") == [])
+  }
+
+  @Test func `a caller times out while its call is late`() throws {
+    let text = """
+      nodes: {buyer: {kind: client, do: [{call: shop, timeout: 1s}]}, shop: {do: [{effect: ship, key: id}]}}
+      scenarios: {late: {faults: [{hold: shop, for: 10s}]}}
+      """
+    let loaded = Lab.load(Array(text.utf8), file: "design.yaml")
+    let report = Lab.check(loaded, CheckOptions(run: RunOptions(logs: .ideal)))
+    #expect(report.scenarios.first { $0.name == "late" }?.outcome == [.orphan])
   }
 
   @Test func `a row expires between two calls of a client`() throws {

@@ -115,7 +115,7 @@ package struct FaultPlanner {
     let hasAges = deployment.sharedRows.longestAge > .zero || graph.rows.contains { $0.expires != nil }
     let hold = PlannedHold(
       at: machines(of: target), from: fault.point == .at(.start) ? .arrival : .point(fault.point), nth: fault.nth,
-      until: end, times: times, length: length,
+      until: end, times: times, length: length, lifetimeOfRows: LateRequests.lifetimes(in: deployment).max() ?? .zero,
       freezesFor: { if case .invoke(_, .tick) = $0 { hasAges } else { false } })
     return PlannedFault(.hold(hold))
   }

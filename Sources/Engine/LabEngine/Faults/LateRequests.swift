@@ -26,12 +26,16 @@ package struct LateRequests: Sendable {
 
   /// How late a request can be: beyond all the ages that the design tells apart, and between each two of them.
   package static func lengths(in deployment: Deployment) -> [SimDuration] {
-    // Some request is too late for any window, and a restart empties memory. Both are left to the faults.
-    let lasting = deployment.graph.rows.filter { !$0.isInMemory && $0.owner.map { deployment[$0].kind } != .stream }
-    let stated = lasting.compactMap(\.expires) + deployment.graph.steps.compactMap(\.row?.older)
+    let stated = lifetimes(in: deployment) + deployment.graph.steps.compactMap(\.row?.older)
     let ages = stated.filter { $0 > .zero }.withoutRepeats.sorted()
     guard !ages.isEmpty else { return [] }
     return [.forever] + zip(ages, ages.dropFirst()).map { SimDuration(microseconds: ($0 + $1).microseconds / 2) }
+  }
+
+  /// Some request is too late for any window of a job, and a restart empties memory. Both are left to the faults.
+  static func lifetimes(in deployment: Deployment) -> [SimDuration] {
+    let lasting = deployment.graph.rows.filter { !$0.isInMemory && $0.owner.map { deployment[$0].kind } != .stream }
+    return lasting.compactMap(\.expires)
   }
 
   /// The places of each request that accesses a row afterwards, in the order of the run.

@@ -114,7 +114,9 @@ package struct Execution: Sendable {
   // MARK: Running
 
   /// The horizon. A jump of a clock moves it without being an action, so a run that reaches it has to look again.
-  var limit: SimInstant { @inline(__always) get { horizon.end(afterFaultsUntil: simulator.endOfFaults) } }
+  var limit: SimInstant {
+    @inline(__always) get { horizon.end(afterFaultsUntil: max(simulator.endOfFaults, simulator.lateUntil)) }
+  }
 
   /// Does the next action, with all its events. Unlike the other ways to run, it goes on after the run was cut.
   ///

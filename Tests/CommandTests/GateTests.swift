@@ -98,6 +98,21 @@ import Testing
     #expect(check.status == 1 && check.output.contains("a crash at `web` that follows `\(change)`"), "\(check.output)")
   }
 
+  @Test func `a call that only reads can move behind a known crash`() throws {
+    let (read, charge) = ("{call: prices, retry: 9, on_error: ignore}", "{effect: charge, key: id}")
+    func design(_ steps: String...) -> String {
+      """
+      nodes:
+        web: {kind: client, do: [{call: shop}]}
+        shop: {do: [\(steps.joined(separator: ", ")), {effect: parcel, key: id}]}
+        prices: {managed: true, do: [{read: price}]}
+      expect: {all_or_none: [[charge, parcel]]}
+      """
+    }
+    try edit(design(read, charge), to: design(charge, read))
+    #expect(try run(Self.gate).status == 0)
+  }
+
   @Test(arguments: ["text", "concise", "github"])
   func `a failure that has become worse is described by its new run`(format: String) throws {
     let design = """

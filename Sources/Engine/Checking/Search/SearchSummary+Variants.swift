@@ -93,14 +93,26 @@ extension Graph {
     return steps.compactMap(lastingChange).map { CrashWindow(node: owner, change: $0) }
   }
 
+  /// A call to an external without steps counts as an effect.
+  private func makesLastingChange(_ handler: HandlerID, _ visited: inout Set<HandlerID>) -> Bool {
+    guard visited.insert(handler).inserted else { return false }
+    guard !self[handler].steps.isEmpty else { return self[self[handler].node].kind == .external }
+    return stepIDs.contains { id in
+      guard self[id].handler == handler else { return false }
+      guard let callee = self[id].verb.callee else { return lastingChange(at: id) != nil }
+      return makesLastingChange(callee, &visited)
+    }
+  }
+
   /// As `CrashWindow.change`. Baselines store these words.
   private func lastingChange(at id: StepID) -> String? {
     let step = self[id]
     if let channel = step.verb.output { return self[channel].name }
     if case .effect(let name, _) = step.verb { return self[name] }
-    // What the callee has changed lasts too.
-    if let callee = step.verb.callee.map({ self[$0] }) {
-      return self[callee.node].name + (callee.name.map { ".\($0)" } ?? "")
+    if let callee = step.verb.callee {
+      var visited: Set<HandlerID> = []
+      guard makesLastingChange(callee, &visited) else { return nil }
+      return self[self[callee].node].name + (self[callee].name.map { ".\($0)" } ?? "")
     }
     guard step.writesRow, let name = step.rowName else { return nil }
     guard case .set(let state) = step.row?.change, let row = step.row?.declared else { return self[name] }

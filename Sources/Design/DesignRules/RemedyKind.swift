@@ -42,7 +42,7 @@ public struct RemedyKind: Hashable, Sendable {
   public static let durable = Self("durable", "`work: durable`", to: "resume the work where it stopped", .structure)
   public static let confirmation = Self("confirmation", "an awaited step", to: "wait for the confirmation")
   public static let propagation = Self("propagation", "an error that is passed on", to: "pass the error on")
-  public static let counting = Self("counting", "`once` by request", to: "count the effect for each request", .design)
+  public static let counting = Self("counting", "another field under `once`", to: "count it by its key", .design)
   public static let rowField = Self(
     "rowField", "a finer field", to: "give each piece of work its own row", .design,
     needs: "the unique index or the look-up on that field")

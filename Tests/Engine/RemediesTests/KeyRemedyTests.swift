@@ -25,6 +25,7 @@ import Testing
 
   @Test(arguments: [
     ("user_id", "[]", "request_id"), ("user_id", "[checkout_id]", "checkout_id"), ("order_id", "[]", "order_id"),
+    ("idempotency_key", "[]", "idempotency_key"),
   ])
   func `a charge does not take the key of a row that many requests use`(key: String, unique: String, field: String)
     throws
@@ -37,6 +38,18 @@ import Testing
       expect: {once: [charge, emptied]}
       """
     #expect(Proposer(try #require(Draft(load(text))), about: ["shop"]).keyFields == [field])
+  }
+
+  @Test func `a key stays if the file says that requests with its value are the same work`() throws {
+    let text = """
+      nodes:
+        web: {kind: client, do: [{call: lender}]}
+        lender: {do: [{write: schedule, key: loan_id}, {effect: wire, key: loan_id}]}
+      expect: {once: [wire, {schedule: loan_id}], all_or_none: []}
+      """
+    let counted = text.replacing("[wire,", with: "[{wire: loan_id},")
+    #expect(try keyingLastStep(of: text) == counted)
+    #expect(plan(load(text)).fixes.map(\.text) == [counted])
   }
 
   @Test(arguments: [("", "once: [{payout: transfer_id}]"), ("to: closed, ", "key: account_id")])

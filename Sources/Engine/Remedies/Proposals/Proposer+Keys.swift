@@ -29,7 +29,8 @@ extension Proposer {
   /// The ids that a new key at these steps can take over, with those under `unique` first. The key of a write can also
   /// name a row that many requests use, such as a cart by `user_id`. On a charge, that drops the user's next order.
   private func borrowableIDs(at steps: [StepID]) -> [NameID] {
-    let usual = ["id"] + (Self.recordsOfOneRequest + ["request"]).map { $0 + "_id" }
+    let nouns = Self.recordsOfOneRequest + ["request", "event", "message"]
+    let usual = ["id", "idempotency_key"] + nouns.map { $0 + "_id" }
     let ofOtherSteps = graph.stepIDs.filter { !isWrite($0) }.compactMap { graph[$0].verb.identity }
     let ids = fields.ids(ofRequestsAt: steps)
     let borrowed = ids.filter { ofOtherSteps.contains($0) || usual.contains(graph[$0]) }
@@ -62,6 +63,7 @@ extension Proposer {
   func key(_ field: String, on id: StepID) -> Change {
     // The field of the row as its key would drop the second request.
     if let counting = counting(at: id) { return counting }
+    if let kept = keepingKey(at: id) { return kept }
     let (effect, key) = (graph[id].verb.ownEffect, graph[id].verb.key)
     let same = graph.stepIDs.filter {
       effect != nil && graph[$0].verb.ownEffect == effect && graph[$0].verb.key == key
@@ -191,6 +193,23 @@ extension Proposer {
     guard ownKey == nil else { return change }
     change.assumption? += " (if not, write `{\(clipped(graph[effect])): \(clipped(graph[field]))}` under `\(entry[1])`)"
     if case .effect = graph[id].verb { change.assumption? += ", and its receiver drops a repeated key" }
+    return change
+  }
+
+  /// Counts an effect by its own key, where the file says that requests with one value of it are the same work. A finer
+  /// key would satisfy `once` too, but then a second approval of one loan would wire the money again.
+  private func keepingKey(at id: StepID) -> Change? {
+    guard let effect = graph[id].verb.ownEffect, let key = graph[id].verb.identity, neededKey(at: id) == nil else {
+      return nil
+    }
+    let ofHandler = index.steps(of: graph[id].handler).compactMap { graph[$0].effect }
+    let related = ofHandler + graph.expectations.allOrNone.filter { $0.contains(effect) }.joined()
+    let counts = graph.expectations.oncePerValue
+    guard counts.contains(where: { $0.isStated && $0.field == key && related.contains($0.effect) }) else { return nil }
+    let field = YamlValue.string(graph[key])
+    guard let entry = plainEntry(of: effect) else { return set("key", field, on: id, .key) }
+    var change = Change(.counting, graph[effect], [.set(entry, to: [graph[effect]: field])])
+    change.assumption = "requests with one `\(clipped(graph[key]))` are the same work, and the second may be dropped"
     return change
   }
 

@@ -105,6 +105,28 @@ import Testing
     }
   }
 
+  private static let payroll = """
+    channels: {runs: {kind: queue, dlq: true, redrive: ops}}
+    nodes:
+      admin: {kind: client, do: [{send: runs}]}
+      worker: {trigger: runs, ack: before, do: [{call: bank, retry: 2}]}
+      bank: {kind: external, do: [{effect: salary, key: uuid}]}
+    expect: {once: [salary]}
+    """
+
+  @Test func `a key that changes with each attempt is replaced, also on the step of a provider`() {
+    #expect(plan(load(Self.payroll)).fixes.first?.text.contains("{effect: salary, key: request_id}") == true)
+  }
+
+  @Test func `a partial remedy does not trade lost work for one more cause of a known repeat`() throws {
+    let original = try #require(Draft(load(Self.payroll)))
+    let goal = CheckGoal(FixRequest(run: idealLogs), crew: OneByOne()) { _ in .goOn }
+    goal.begin(with: try #require(goal.wholly(original)).report, of: original)
+    let lateAck = original.making([Change(.acknowledgement, "worker", [.set(.node("worker"), "ack", "after")])])
+    #expect(goal.addsRepeat(try #require(goal.wholly(lateAck))))
+    #expect(!goal.addsRepeat(try #require(goal.wholly(original))))
+  }
+
   @Test(arguments: [
     ("{send: next, await: false}", RemedyKind.confirmation), ("{call: mailer, on_error: ignore}", .propagation),
   ])

@@ -13,7 +13,10 @@ extension Change {
       // An external service cannot be edited, except to state that it accepts idempotency keys (a choice of provider).
       // A provider that accepts them can also be stated to keep its decision for a key.
       let describesProvider = kind == .providerKeys || kind == .recorded && node?.acceptsKeys == true
-      guard node?.kind != .external || describesProvider else { return false }
+      // It is the caller that makes a new key for each attempt, wherever the file writes that key.
+      let oldKey = graph.step(operation.part).flatMap { graph[$0].verb.key }
+      let replacesFreshKey = kind == .key && oldKey.map(graph.isFresh) == true
+      guard node?.kind != .external || describesProvider || replacesFreshKey else { return false }
       // The client of an imported design stands for callers that no file describes.
       guard !graph.isOnPlatform || node?.kind != .client else { return false }
       guard case .set(let part, let key, let value) = operation else { return true }

@@ -364,6 +364,15 @@ final class CheckGoal: Goal {
     }
   }
 
+  /// True if a fault now repeats an effect, and did not before. `harms` leaves that to the defect that the effect has
+  /// anyway, which a partial fix may not end.
+  func addsRepeat(_ trial: CheckTrial) -> Bool {
+    let additions = baseline?.additions(in: trial.report.search?.harms ?? []) {
+      $0.failure.code == .dup && !$0.isTolerated
+    }
+    return additions?.isEmpty == false
+  }
+
   private func options(for draft: Draft?) -> CheckOptions {
     // Inject no faults into an imported design without expectations: its runs only illustrate the rules' findings.
     let faults = draft?.loaded.decoded.platform?.hasGoals == false ? 0 : 1

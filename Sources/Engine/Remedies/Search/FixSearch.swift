@@ -244,7 +244,7 @@ public struct FixSearch {
   private func isSafe(_ trial: CheckTrial) -> Bool { !trial.draft.changes.mayDisableSteps(of: original.graph) }
 
   private func isBetter(_ trial: CheckTrial, than best: CheckTrial?) -> Bool {
-    guard trial.isOfferable, trial.defects.count < plan.defects.count else { return false }
+    guard trial.isOfferable, trial.defects.count < plan.defects.count, !goal.addsRepeat(trial) else { return false }
     guard let best, !best.draft.changes.isEmpty else { return true }
     // A quick check of no edits only misses defects.
     guard !trial.draft.changes.isEmpty else { return false }

@@ -1,5 +1,6 @@
 import Checking
 import DesignRules
+import Documents
 import LabEngine
 import LabTesting
 import Primitives

@@ -24,7 +24,7 @@ import Testing
   }
 
   @Test(arguments: [
-    ("user_id", "[]", "request_id"), ("user_id", "[checkout_id]", "checkout_id"), ("order_id", "[]", "order_id"),
+    ("user_id", "[]", "request_id"), ("order_id", "[checkout_id]", "checkout_id"), ("order_id", "[]", "order_id"),
     ("idempotency_key", "[]", "idempotency_key"),
   ])
   func `a charge does not take the key of a row that many requests use`(key: String, unique: String, field: String)
@@ -34,7 +34,7 @@ import Testing
       workflow: {unique: \(unique)}
       nodes:
         web: {kind: client, do: [{call: shop, retry: 2}]}
-        shop: {do: [{write: emptied, key: \(key)}, {effect: charge}]}
+        shop: {do: [{write: emptied, key: \(key)}, {write: audit, key: checkout_id}, {effect: charge}]}
       expect: {once: [charge, emptied]}
       """
     #expect(Proposer(try #require(Draft(load(text))), about: ["shop"]).keyFields == [field])

@@ -69,6 +69,8 @@ public struct Graph: Equatable, Sendable {
   public func channel(named name: String) -> ChannelID? {
     channels.firstIndex { $0.name == name }.map { ChannelID($0) }
   }
+  /// `pay`, or `pay.refund` for a named handler.
+  public func title(of id: HandlerID) -> String { self[self[id].node].name + (self[id].name.map { ".\($0)" } ?? "") }
   public func name(of place: Edge.End) -> String {
     switch place {
     case .node(let node): self[node].name

@@ -42,7 +42,7 @@ public struct Connection: Equatable, Sendable {
 
   /// `shop -> pay.charge`, or `shop -> orders -> mailer`.
   public func name(in graph: Graph) -> String {
-    let sender = graph[from].name + (graph[graph[step].handler].name.map { ".\($0)" } ?? "")
+    let sender = graph.title(of: graph[step].handler)
     return "\(sender) -> \(graph[step].label)" + (kind == .call ? "" : " -> \(graph[to].name)")
   }
 

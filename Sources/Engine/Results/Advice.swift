@@ -84,7 +84,6 @@ public struct StepName: Hashable, Codable, Sendable {
   public let label: String
 
   public init(_ id: StepID, in graph: Graph) {
-    let handler = graph[graph[id].handler]
-    (self.handler, label) = (graph[handler.node].name + (handler.name.map { ".\($0)" } ?? ""), graph[id].label)
+    (handler, label) = (graph.title(of: graph[id].handler), graph[id].label)
   }
 }

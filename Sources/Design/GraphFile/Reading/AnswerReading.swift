@@ -108,7 +108,7 @@ extension GraphAssembly {
   private mutating func reportUnknownReply(_ arm: Pair, of call: Call, given: [String]) {
     guard !unread.mayInclude(arm.name) else { return }
     let name = shortened(arm.name)
-    let callee = shortened(graph[call.target].name + (graph[call.handler].name.map { ".\($0)" } ?? ""))
+    let callee = shortened(graph.title(of: call.handler))
     let isError =
       failureTexts.contains(arm.name) || ErrorKind(rawValue: arm.name) != nil || arm.name == BusyPolicy.errorName
     let hint =

@@ -6,12 +6,12 @@ import ProgressGraph
 extension GraphAssembly {
   mutating func readEntryPoints() {
     let design = GraphIndex(graph)
-    var entries = outsideHandlers(design).map { EntryPoint(name: title(of: $0), source: .handler($0)) }
+    var entries = outsideHandlers(design).map { EntryPoint(name: graph.title(of: $0), source: .handler($0)) }
     entries += graph.channelIDs.filter { design.publishers(to: $0).isEmpty }.flatMap { entryPoints(of: $0, design) }
     entries += selfFedChannels(beside: entries, design).flatMap { entryPoints(of: $0, design) }
     if entries.isEmpty {
       let timers = graph.handlerIDs.filter { graph[$0].isFiredByTimer }
-      entries = timers.map { EntryPoint(name: title(of: $0), source: .timer($0)) }
+      entries = timers.map { EntryPoint(name: graph.title(of: $0), source: .timer($0)) }
     }
     // A channel can have the name of a node.
     var taken: Set<String> = []
@@ -36,7 +36,7 @@ extension GraphAssembly {
       for handler in idle where !completesWait(handler, design) {
         findings.warning(
           .untriggeredNode, at: sources.handlers[handler.index].key,
-          "nothing triggers `\(shortened(title(of: handler)))`",
+          "nothing triggers `\(shortened(graph.title(of: handler)))`",
           hint: "call it, or name it after a channel or a timer such as `every 1h`")
       }
     }
@@ -110,9 +110,5 @@ extension GraphAssembly {
     return graph[graph[handler].node].handlers.flatMap(design.steps(of:)).contains { step in
       graph[step].verb.awaitedSignals.contains(name)
     }
-  }
-
-  private func title(of handler: HandlerID) -> String {
-    graph[graph[handler].node].name + (graph[handler].name.map { ".\($0)" } ?? "")
   }
 }

@@ -112,7 +112,7 @@ extension Graph {
     if let callee = step.verb.callee {
       var visited: Set<HandlerID> = []
       guard makesLastingChange(callee, &visited) else { return nil }
-      return self[self[callee].node].name + (self[callee].name.map { ".\($0)" } ?? "")
+      return title(of: callee)
     }
     guard step.writesRow, let name = step.rowName else { return nil }
     guard case .set(let state) = step.row?.change, let row = step.row?.declared else { return self[name] }

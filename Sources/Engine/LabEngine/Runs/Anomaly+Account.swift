@@ -54,15 +54,12 @@ extension Anomaly {
 
 extension Graph {
   fileprivate func wait(of link: WaitChain.Link) -> AnomalyAccount.Wait {
-    func title(_ handler: HandlerID) -> String {
-      self[self[handler].node].name + (self[handler].name.map { ".\($0)" } ?? "")
-    }
     func wait(_ kind: AnomalyAccount.Wait.Kind, _ target: String) -> AnomalyAccount.Wait {
       AnomalyAccount.Wait(
-        waiter: title(link.waiter), kind: link.isRetried ? .retry : kind, target: target, obstacle: link.obstacle)
+        waiter: title(of: link.waiter), kind: link.isRetried ? .retry : kind, target: target, obstacle: link.obstacle)
     }
-    guard let step = link.step.map({ self[$0] }) else { return wait(.start, title(link.waiter)) }
-    if let callee = step.verb.callee { return wait(.reply, title(callee)) }
+    guard let step = link.step.map({ self[$0] }) else { return wait(.start, title(of: link.waiter)) }
+    if let callee = step.verb.callee { return wait(.reply, title(of: callee)) }
     if let channel = step.verb.output { return wait(.confirmation, self[channel].name) }
     if case .signal(let name, _) = step.verb { return wait(.confirmation, self[name]) }
     let signals = step.verb.awaitedSignals.map { self[$0] }

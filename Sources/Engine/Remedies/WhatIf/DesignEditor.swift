@@ -73,8 +73,7 @@ public struct DesignEditor: Sendable, ChangeSource {
 
   func callee(of id: StepID) -> String? { graph[id].verb.callee.map { graph[graph[$0].node].name } }
 
-  /// `pay`, or `pay.refund`.
-  func name(of id: HandlerID) -> String { graph[graph[id].node].name + (graph[id].name.map { ".\($0)" } ?? "") }
+  func name(of id: HandlerID) -> String { graph.title(of: id) }
 
   /// `shop -> pay`, or `charge in pay`.
   func name(of id: StepID) -> String {

@@ -17,6 +17,8 @@ import Testing
   private static let shop = "shop: {do: [{write: order, from: [missing], to: pending, else: []}]}"
   private static let web = "web: {do: [{write: order, from: [pending], to: paid, else: []}]}"
   private static let carelessWeb = "web: {do: [{read: order, is: {pending: [{write: order, to: paid}]}}]}"
+  private static let refundsOldOrder =
+    "{write: order, from: [pending], older: 30m, to: expired, else: [{stop: fresh}]}, {effect: refund}"
   private static let guarded = ", from: [pending], else: []"
 
   private static func sweep(_ timer: String = "cron", age: String = "30m", guard condition: String = "") -> String {
@@ -65,13 +67,48 @@ import Testing
 
   @Test func `a request comes when its row is old, and has not yet expired`() throws {
     let buyer = "buyer: {kind: client, do: [{call: shop}, {call: web}]}"
-    let old = "{write: order, from: [pending], older: 30m, to: expired, else: [{stop: fresh}]}"
-    let web = "web: {do: [\(old), {effect: refund}]}"
+    let web = "web: {do: [\(Self.refundsOldOrder)]}"
     let never = "expect: {never: [refund]}"
     #expect(try Self.races(buyer, Self.shop, web, row: ", expires: 1h", expect: never) == [.state])
     let later = web.replacing("30m", with: "3d")
     #expect(try Self.races(buyer, Self.shop, later, row: ", expires: 30d", expect: never) == [.state])
     #expect(try Self.races(buyer, Self.shop, web, row: ", expires: 20m", expect: never) == [])
+  }
+
+  @Test(arguments: [("{wait: 20m}, ", ""), ("", "{wait: 20m}, "), ("{wait: 10m}, ", "{wait: 15m}, ")])
+  func `the time that a request takes anyway counts towards the age of its row`(inClient: String, inService: String)
+    throws
+  {
+    let buyer = "buyer: {kind: client, do: [{call: shop}, \(inClient){call: web, timeout: none}]}"
+    let web = "web: {concurrency: 2, do: [\(inService)\(Self.refundsOldOrder)]}"
+    let never = "expect: {never: [refund]}"
+    #expect(try Self.races(buyer, Self.shop, web, row: ", expires: 1h", expect: never) == [.state])
+    #expect(try Self.races(buyer, Self.shop, web, row: ", expires: 29m", expect: never) == [])
+  }
+
+  @Test func `a row expires while the request waits between two reads`() throws {
+    let buyer = "buyer: {kind: client, do: [{call: shop}, {call: web, timeout: none}]}"
+    let reads = "{read: order, missing: [{stop: gone}]}, {wait: 10m}, {read: order, missing: [{effect: refund}]}"
+    let web = "web: {concurrency: 2, do: [\(reads)]}"
+    #expect(
+      try Self.races(buyer, Self.shop, web, row: ", expires: 1h", expect: "expect: {never: [refund]}") == [.state])
+  }
+
+  @Test func `a request comes between the expiries of two rows with one lifetime`() throws {
+    let text = """
+      max_outage: 1m
+      rows:
+        order: {by: order_id, states: [open], expires: 1h}
+        quote: {by: order_id, states: [open], expires: 1h}
+      nodes:
+        buyer: {kind: client, do: [{call: shop, timeout: none}, {call: web}]}
+        shop: {concurrency: 2, do: [{write: order, to: open}, {wait: 10m}, {write: quote, to: open}]}
+        web: {do: [{read: quote, missing: [{stop: gone}]}, {read: order, missing: [{effect: alarm}]}]}
+      expect: {never: [alarm]}
+      """
+    let report = Lab.check(Lab.load(Array(text.utf8), file: "design.yaml"), CheckOptions(run: RunOptions(logs: .ideal)))
+    let races = try #require(report.search).violations.filter { $0.faults.allSatisfy(\.isHold) }
+    #expect(races.map(\.code) == [.state])
   }
 
   @Test(arguments: ["1h", "30d"])

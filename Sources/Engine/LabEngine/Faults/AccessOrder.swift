@@ -62,6 +62,7 @@ package struct AccessOrder: Sendable {
     package let resource: Resource
     /// The read or write of a database row that this event is; nil if the event is an arrival at a node or broker.
     package let access: Access?
+    let time: SimInstant
     package let root: UInt64
     /// The id of the piece of work that caused this event, as in `WorkUnit.path`; 0 for a top-level trigger.
     package let path: UInt64
@@ -99,9 +100,12 @@ package struct AccessOrder: Sendable {
   /// By attempt, the position of its last read of a row.
   private var lastReads = LookupTable<UInt64, Int>()
   private var holds = 0
+  /// The time of the action that is being read.
+  private var now = SimInstant.start
   /// The steps of stream jobs that have staged a write.
   private var stagingSteps: [StepID] = []
   package private(set) var lateRequests = LateRequests()
+  package private(set) var rowTimeline = RowTimeline()
 
   init(_ deployment: Deployment, thinsCounters: Bool) {
     if thinsCounters, deployment.graph.rows.contains(where: { $0.range != nil }) {
@@ -216,7 +220,10 @@ package struct AccessOrder: Sendable {
   /// Records the row accesses and arrivals of one untraced action.
   ///
   /// - Parameter holds: how many holds have begun by the end of the action.
-  mutating func read(_ record: ActionRecord<LabMachine>, holds: Int, isRunning: (MachineID) -> Bool) {
+  mutating func read(
+    _ record: ActionRecord<LabMachine>, at time: SimInstant, holds: Int, isRunning: (MachineID) -> Bool
+  ) {
+    now = time
     defer { self.holds = holds }
     for event in record.events {
       if case .refused(let envelope) = event, let work = envelope.message.work { arrive(work, at: envelope.to) }
@@ -259,7 +266,7 @@ package struct AccessOrder: Sendable {
       lateRequests.note(step, of: unit, behind: gate, in: deployment)
       return gate
     }
-    if case .rowUpdated(let update) = observation { lateRequests.note(update, at: events.count) }
+    if case .rowUpdated(let update) = observation { rowTimeline.note(update, at: events.count, time: now) }
     if case .ended(_, let step) = observation { return pass(.after(.step(step)), at: machine) }
     if case .row(let access) = observation, access.outcome != .stale { note(access, behind: gate) }
     return gate
@@ -273,8 +280,8 @@ package struct AccessOrder: Sendable {
     let isNews = count(actor &+ door.fingerprint, of: door.fingerprint, timer: timer(of: work.root))
     events.append(
       Event(
-        resource: .door(door), access: nil, root: work.root, path: work.path, actor: actor, gate: gate, holds: holds,
-        isNews: isNews))
+        resource: .door(door), access: nil, time: now, root: work.root, path: work.path, actor: actor, gate: gate,
+        holds: holds, isNews: isNews))
   }
 
   private mutating func pass(_ point: FaultPoint, at machine: MachineID) -> Gate {
@@ -300,9 +307,8 @@ package struct AccessOrder: Sendable {
     events.append(
       Event(
         resource: .row(row.declared == nil ? unit.node : nil, name: row.name, value: value), access: access,
-        root: unit.root, path: unit.path,
-        actor: attempt, gate: gate, holds: holds, isNews: isNews, isConditional: row.isConditional,
-        previousRead: previousRead))
+        time: now, root: unit.root, path: unit.path, actor: attempt, gate: gate, holds: holds, isNews: isNews,
+        isConditional: row.isConditional, previousRead: previousRead))
   }
 
   private func timer(of root: UInt64) -> NodeID? {

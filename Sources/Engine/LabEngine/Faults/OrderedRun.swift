@@ -42,7 +42,8 @@ package struct OrderedRun: Sendable {
   @inline(__always)
   private mutating func run(while goesOn: (borrowing Simulator<LabMachine>) -> Bool, pace: () -> Pace) {
     while goesOn(execution.simulator), execution.hurry(keepsCause: true, pace: pace) {
-      _order.wrappedValue.read(execution.simulator.record, holds: execution.simulator.begunHolds) {
+      let (now, holds) = (execution.simulator.now, execution.simulator.begunHolds)
+      _order.wrappedValue.read(execution.simulator.record, at: now, holds: holds) {
         execution.simulator.cluster[$0].isRunning
       }
     }

@@ -1,3 +1,4 @@
+import LabEngine
 import Primitives
 import ProgressGraph
 
@@ -23,13 +24,13 @@ extension RaceSearch {
     /// Other `hold` faults to try if the last of `holds` ends before the event that it waits for. They delay the
     /// trigger itself, because work that waits for a deadline (a redelivery) can overtake only an unstarted trigger.
     var fallback: [Hold]?
-    /// The requests that `holds` make late; empty if it reverses a conflict.
-    var lateRoots: [UInt64] = []
+    /// Where each of `holds` makes a request late; empty if they reverse a conflict.
+    var latePlaces: [LateRequests.Place] = []
 
     /// The same holds, of which the last has no end. That of a late request has none already.
     var openEnded: [Hold] {
       var holds = holds
-      if lateRoots.isEmpty, let last = holds.indices.last {
+      if latePlaces.isEmpty, let last = holds.indices.last {
         holds[last].until = nil
         holds[last].times = .max
       }

@@ -170,7 +170,7 @@ struct RaceSearch: Sendable {
       state.result.tally.raceRuns += 1
     }
     state.result.tally.coverage.merge(trial.coverage)
-    guard schedule.lateRoots.isEmpty || meetsAgedRow(schedule, in: trial) else {
+    guard schedule.latePlaces.isEmpty || trial.order.map(schedule.meetsAgedRow) == true else {
       // Busy work, such as a poll, can use up the hold before a row is old.
       let isCut = trial.run?.steps ?? 0 > Simulator<LabMachine>.longestHold
       return state.result.tally.omissions.add(.bound, count: isCut ? 1 : 0)
@@ -183,8 +183,11 @@ struct RaceSearch: Sendable {
     if !trial.isOvertaken, let holds = schedule.fallback, state.planned.insert(holds).inserted {
       state.level.append(Schedule(holds: holds))
     }
+    if let order = trial.order {
+      state.level += schedule.shorterWaits(in: order).filter { state.planned.insert($0.holds).inserted }
+    }
     // The same order has other reversals once its rows are old.
-    guard let order = trial.order, state.orders.insert(trial.signature).inserted || !schedule.lateRoots.isEmpty
+    guard let order = trial.order, state.orders.insert(trial.signature).inserted || !schedule.latePlaces.isEmpty
     else { return }
     state.result.tally.omissions.add(.counterValue, count: order.skipsCounterValues ? 1 : 0)
     let isKnown = hasSweeps && !state.behaviours.insert(trial.behaviour).inserted
@@ -196,36 +199,7 @@ struct RaceSearch: Sendable {
     }
     let reversed = reversals(in: order, holds: schedule.holds, behind: state.base.faults.count(where: \.kind.isHold))
     for schedule in reversed where state.planned.insert(schedule.holds).inserted { state.next.append(schedule) }
-    if state.depth == 0, state.base.faults.isEmpty { state.next += lateSchedules(in: order) }
-  }
-
-  // MARK: Late requests
-
-  /// Each request late at each of its places, by each length. Where a write tests an age, two late ones can race.
-  private func lateSchedules(in order: AccessOrder) -> [Schedule] {
-    let lengths = LateRequests.lengths(in: setup.deployment)
-    guard !lengths.isEmpty else { return [] }
-    let places = LateRequests.places(in: order)
-    var groups = places.map { [$0] }
-    if setup.deployment.graph.steps.contains(where: { $0.row?.older != nil && $0.row?.visit == nil }) {
-      for (count, second) in places.enumerated() {
-        groups += places.prefix(count).filter { $0.root != second.root }.map { [$0, second] }
-      }
-    }
-    return lengths.flatMap { length in
-      groups.map { group in
-        let holds = group.map(\.gate).map {
-          Hold(target: setup.menu.end($0.machine), point: $0.point, nth: $0.nth, times: .max, length: length)
-        }
-        return Schedule(holds: holds, lateRoots: group.map(\.root))
-      }
-    }
-  }
-
-  /// If no row has aged before the late request, reversals lead to the same orders.
-  private func meetsAgedRow(_ schedule: Schedule, in trial: RaceRunner.Trial) -> Bool {
-    guard let order = trial.order, let aging = order.lateRequests.firstAging else { return false }
-    return order.events[aging...].contains { schedule.lateRoots.contains($0.root) }
+    if state.depth == 0, state.base.faults.isEmpty { state.next += Schedule.late(in: order, setup) }
   }
 
   // MARK: Reversing

@@ -141,7 +141,7 @@ extension TracePrinter.Parts {
     case .locked: "takes the lock on \(subject) for \(key)"
     case .unlocked: "releases the lock on \(subject) for \(key)"
     case .lockExpired: "sees the lock on \(subject) for \(key) expire"  // Any instance may notice, not just its holder.
-    case .held: "holds \(heldWork), so that other work goes first"
+    case .held: "holds back \(heldWork)"
     case .released: "continues \(key.isEmpty ? "with the work that was held" : heldWork)"
     case .codeChanged: "now runs code that differs at step \(subject)"
     case .called: "calls \(subject)\(again("attempt"))"

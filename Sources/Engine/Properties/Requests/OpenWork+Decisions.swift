@@ -13,6 +13,7 @@ extension OpenWork {
         let work = ledger.works[position]
         let hasFailure =
           work.hasTimedOut || !work.rare.control.errors.isEmpty || work.calls.contains { ledger.calls[$0].hasFailed }
+          || work.isInterrupted && !work.isFinished
         return !graph[work.unit.handler].isVisit
           && (!hasFailure || evidence.isOutside(work.unit.handler) || hasDeclined(position))
       }

@@ -35,6 +35,16 @@ import Testing
     #expect(try !holds(ResultDesign.queued(worker, rest: "expect: {rides_out: {pay: 2s}}")))
   }
 
+  @Test func `work that a crash leaves half done is not declined`() throws {
+    let text = """
+      nodes:
+        web: {kind: client, do: [{call: shop}]}
+        shop: {do: [{each: 2, do: [{compute: x, takes: 10ms..500ms}, {write: part}, {reply: ok}]}]}
+      expect: {all_or_none: [], rides_out: 1m}
+      """
+    #expect(try !holds(text))
+  }
+
   @Test func `a managed node is taken down too`() throws {
     let text = ResultDesign.queued(
       "work: durable, do: [{call: store, retry: 3}, {call: pay}]",

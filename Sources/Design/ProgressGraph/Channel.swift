@@ -153,8 +153,10 @@ public struct Channel: Hashable, Sendable {
   /// True if one process is both the broker and its log, as in Redis: a product that runs on a single server, or a
   /// single replica that buffers in memory.
   public var isOneProcess: Bool {
-    guard let log, log.protocol != .ideal, log.layout.machineCount == 1 else { return false }
-    return product != nil || log.buffersInMemory
+    guard let log, log.protocol != .ideal else { return false }
+    // Kafka's controller is a second machine, but stores no records.
+    if log.protocol == .kafka { return log.count("replicas") == 1 && log.buffersInMemory }
+    return log.layout.machineCount == 1 && (product != nil || log.buffersInMemory)
   }
 
   public init(name: String, kind: ChannelKind) {

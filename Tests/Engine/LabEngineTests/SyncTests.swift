@@ -41,6 +41,13 @@ import Testing
     #expect(run.unstruck.isEmpty && run.outcome == (row.isLost ? [.lost] : []))
   }
 
+  @Test(arguments: ["raft", "kafka"])
+  func `the broker keeps no record that its only replica had in memory`(protocol name: String) throws {
+    let faults = ["{down: worker, at: 0s, for: 2m}", "{crash: jobs/log/1, at: 5s}"]
+    #expect(
+      try Self.run("protocol: \(name), replicas: 1, sync: 10s, unsynced: memory", faults: faults).outcome == [.lost])
+  }
+
   @Test func `a new leader does not wait for the next sync`() throws {
     let run = try Self.run("protocol: raft, sync: never", faults: ["{crash: jobs/log/1, at: 2ms, restart: never}"])
     #expect(run.isComplete && run.outcome.isEmpty)

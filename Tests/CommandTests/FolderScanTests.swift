@@ -90,6 +90,16 @@ struct FolderScanTests {
     #expect(try scan(files, ["envs/live/a.tf", "envs/live/main.tf", "envs"]) == [["envs/live/a.tf"], []])
   }
 
+  @Test(arguments: [
+    ("more.tofu", #"resource "aws_sqs_queue" "r" {}"#),
+    ("more.tf.json", #"{"resource": {"aws_sqs_queue": {"r": {}}}}"#),
+  ])
+  func `a named Terraform root reports its files that are not read`(name: String, text: String) throws {
+    let folder = try Self.repository(["main.tf": #"resource "aws_sqs_queue" "q" {}"#, name: text])
+    let run = try Program.run(["check", "main.tf", "--strict"], in: folder.url)
+    #expect(run.status == 1 && run.output.contains("`\(name)` is not read"))
+  }
+
   @Test func `what cannot be read is listed, also through shards, and is no error`() throws {
     let files = [
       "a.yaml": Designs.sound, "jinja.yaml": "Resources:\n{% for q in all %}\n  Q: {Type: AWS::SQS::Queue}\n",

@@ -33,14 +33,16 @@ struct TerraformFolder {
         files.error(error.code, at: Item(content: .faulty, place: error.place), error.message)
       }
     }
-    for name in names where name.hasSuffix(".tf.json") {
+    for name in names where name.hasSuffix(".tf.json") || name.hasSuffix(".tofu") {
+      let isJSON = name.hasSuffix(".json")
+      let keywords = isJSON ? ["\"resource\"", "\"module\""] : ["resource", "module"]
       // One with only variables or providers stays out of the bundle, since it may hold credentials.
       guard let file = FileBundle.path(name, from: path + "/."),
         let text = files.read(file).map({ TextGuard.clean($0, file: file, isForeign: true).0.text }),
-        ["\"resource\"", "\"module\""].contains(where: { text.contains($0) }), let (source, offset) = files.text(file)
+        keywords.contains(where: { text.contains($0) }), let (source, offset) = files.text(file)
       else { continue }
       files.unread(
-        "`\(source.file)` is not read: it has Terraform's JSON syntax",
+        "`\(source.file)` is not read: " + (isJSON ? "it has Terraform's JSON syntax" : "it is a file of OpenTofu"),
         at: Item(content: .faulty, place: Place(line: UInt32(offset + 1), column: 1)), hint: TerraformNotes.planAdvice)
     }
   }

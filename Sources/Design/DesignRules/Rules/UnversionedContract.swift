@@ -39,12 +39,12 @@ enum UnversionedContract: Rule {
     return graph.channelIDs.compactMap { id in
       let channel = graph[id]
       let hasContract = channel.schema != nil && channel.compatibility != "none"
-      guard channel.kind != .queue, !hasContract,
-        let writer = design.index.publishers(to: id).first,
-        let reader = design.coupling.wiring.audience(of: id).first(where: {
-          graph[$0].team != design.node(of: writer).team
-        })
-      else { return nil }
+      guard channel.kind != .queue, !hasContract else { return nil }
+      let readers = design.coupling.wiring.audience(of: id)
+      let crossings = design.index.publishers(to: id).compactMap { writer in
+        readers.first { graph[$0].team != design.node(of: writer).team }.map { (writer, $0) }
+      }
+      guard let (writer, reader) = crossings.first else { return nil }
       let teams = (design.node(of: writer).team, graph[reader].team)
       return Finding(
         channel.name, "`\(channel.name)` goes from team \(teams.0) to team \(teams.1) without an enforced schema",

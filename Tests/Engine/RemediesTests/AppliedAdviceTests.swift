@@ -74,15 +74,7 @@ import Testing
       options.isTraced = false
       let report = Lab.check(loaded, options) { $0.tried < 2_000 ? .goOn : .stop }
       guard report.search?.violations.isEmpty == false else { return .skipped("nothing is found") }
-      var tested = 0
-      try withKnownIssue("a client that now awaits its call gets an answer, which the advice does not list") {
-        tested = try checkEntries(of: loaded, report, text).tested
-      } when: {
-        seed == 7
-      } matching: { issue in
-        issue.comments.contains { $0.rawValue.contains("changedAnswer `web`: request 1 got [] and gets") }
-      }
-      return tested > 0 ? .checked : .skipped("no advice covers every fault")
+      return try checkEntries(of: loaded, report, text).tested > 0 ? .checked : .skipped("no advice covers every fault")
     }
   }
 

@@ -106,6 +106,27 @@ import Testing
     }
   }
 
+  @Test(arguments: [
+    ("{write: booking, from: [held], to: cancelled, else: [{fail: too_late}]}", true),
+    (
+      "{read: booking, is: {cancelled: [{fail: too_late}]}}, {write: booking, from: [held], to: cancelled, else: []}",
+      true
+    ),
+    ("{write: booking, from: [held], to: cancelled, else: []}", false),
+  ])
+  func `a client that retries is not told that its own work failed`(steps: String, refusesRepeat: Bool) throws {
+    let design = """
+      rows: {booking: {by: booking_id, states: [held, cancelled], initial: held}}
+      nodes:
+        diner: {kind: client, do: [{call: orders}]}
+        orders: {do: [\(steps)]}
+      scenarios: {lost: {faults: [{drop: diner -> orders}], result: done}}
+      """
+    let fix = try #require(plan(load(design)).fixes.first)
+    #expect(fix.text.contains("retry: 3"))
+    #expect(fix.text.contains("work: idempotent") == refusesRepeat)
+  }
+
   private static let payroll = """
     channels: {runs: {kind: queue, dlq: true, redrive: ops}}
     nodes:

@@ -40,6 +40,18 @@ import Testing
     #expect(Proposer(try #require(Draft(load(text))), about: ["shop"]).keyFields == [field])
   }
 
+  @Test(arguments: [("user_id", "request_id"), ("checkout_id", "checkout_id")])
+  func `a charge does not take the key of an effect that happens once for each user`(key: String, field: String) throws
+  {
+    let text = """
+      nodes:
+        web: {kind: client, do: [{call: shop, retry: 2}]}
+        shop: {do: [{effect: welcome, key: \(key)}, {effect: charge}]}
+      expect: {once: [charge]}
+      """
+    #expect(Proposer(try #require(Draft(load(text))), about: ["shop"]).keyFields == [field])
+  }
+
   @Test func `a key stays if the file says that requests with its value are the same work`() throws {
     let text = """
       nodes:

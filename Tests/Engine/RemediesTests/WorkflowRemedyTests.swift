@@ -21,7 +21,7 @@ import Testing
       "{call: peer}, {wait: pong, early: «dropped|kept», timeout: 1d, else: [{effect: alarm, key: id}]}",
       "  peer: {do: [{signal: pong}]}\nexpect: {never: [alarm]}"),
     workflow(
-      "{call: peer}, {wait: pong, early: «dropped|kept, timeout: 1h»}, {effect: done, key: id}",
+      "{effect: done, key: id}, {call: peer}, {wait: pong, early: «dropped|kept, timeout: 7d»}",
       "  peer: {do: [{signal: pong}]}\nexpect: {once: [done]}"),
     workflow(
       "{call: bank, key: id, is: {declined: [{stop: unpaid}]}}, {effect: parcel, key: id}",

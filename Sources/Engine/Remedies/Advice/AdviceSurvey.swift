@@ -69,7 +69,7 @@ final class AdviceSurvey {
   /// and no longer do after the edits.
   func disabledSteps(in edited: Draft, under load: NamedLoad) -> [BehaviorChange] {
     guard whole == nil, edited.changes.mayDisableSteps(of: draft.graph) else { return [] }
-    let names = edited.changes.flatMap(\.editedNodes)
+    let names = edited.changes.flatMap(\.places)
     guard draft.graph.hasNestedSteps(inOrBefore: names) else { return [] }
     func unreachedSteps(of design: Draft) -> [StepName]? {
       let deployment = Deployment(design.graph, logs: options.logs.deployed)

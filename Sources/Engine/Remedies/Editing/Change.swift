@@ -102,17 +102,20 @@ public struct Change: Hashable, Sendable {
 
   var isLastResort: Bool { burden == .lastResort }
 
+  /// True if a team can make it with what it runs today, and at most a new queue, lock or handler.
+  var isModest: Bool { [.edit, .newPart].contains(burden) }
+
   /// The edit's cost for ranking fixes: its number of keys. `work: durable` costs extra because it needs a workflow
   /// engine; otherwise it would be the smallest fix for nearly everything.
   var size: Int { words + (kind == .durable ? 2 : 0) }
 }
 
 extension Change {
-  /// The nodes in which it sets or removes a key.
-  var editedNodes: [String] {
+  /// The nodes and channels in which it sets or removes a key.
+  var places: [String] {
     operations.compactMap { operation in
       switch operation {
-      case .set(let part, _, _), .remove(let part, _): part.node
+      case .set(let part, _, _), .remove(let part, _): part.names.node ?? part.names.channel
       case .append, .rename, .annotate, .replace, .group, .move, .handOff, .insert, .nameHandler: nil
       }
     }
@@ -120,11 +123,13 @@ extension Change {
 }
 
 extension Change.Part {
-  fileprivate var node: String? {
+  /// The node and the channel that it belongs to.
+  var names: (node: String?, channel: String?) {
     switch self {
-    case .node(let name), .reader(let name, _), .step(let name, _, _): name
-    case .channel: nil
-    case .path(let keys): keys.first == "nodes" ? keys.dropFirst().first : nil
+    case .node(let name), .step(let name, _, _): (name, nil)
+    case .channel(let name): (nil, name)
+    case .reader(let node, let channel): (node, channel)
+    case .path(let keys): (keys.first == "nodes" ? keys.dropFirst().first : nil, nil)
     }
   }
 }

@@ -40,15 +40,6 @@ public struct DesignEdit: Equatable, Sendable {
 }
 
 extension Change {
-  var places: [String] {
-    operations.compactMap { operation in
-      switch operation {
-      case .set(let part, _, _), .remove(let part, _): part.place
-      case .append, .rename, .annotate, .replace, .group, .move, .handOff, .insert, .nameHandler: nil
-      }
-    }
-  }
-
   var summary: [String] {
     let settings = operations.compactMap { operation in
       switch operation {
@@ -60,14 +51,5 @@ extension Change {
     guard settings.count < operations.count else { return settings }
     if kind == .transaction { return ["a transaction in \(clipped(subject)), with an outbox for any message"] }
     return ["\(kind.title.filter { $0 != "`" }) for \(clipped(subject))"]
-  }
-}
-
-extension Change.Part {
-  fileprivate var place: String? {
-    switch self {
-    case .node(let name), .channel(let name), .reader(let name, _), .step(let name, _, _): name
-    case .path: nil
-    }
   }
 }

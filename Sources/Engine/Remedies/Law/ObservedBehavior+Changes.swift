@@ -61,6 +61,9 @@ extension ObservedBehavior {
       if after.isEmpty, let old = before.answers.first {
         return .changesAnswer(caller: before.caller, before: old.words, after: "no answer")
       }
+      if before.answers.isEmpty, let new = after.first {
+        return .changesAnswer(caller: before.caller, before: "no answer", after: new.words)
+      }
       let changed = zip(before.answers, after).first { !$0.isKept(by: $1) }
       return changed.map { .changesAnswer(caller: before.caller, before: $0.words, after: $1.words) }
     }

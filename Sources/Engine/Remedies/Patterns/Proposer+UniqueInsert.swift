@@ -30,7 +30,7 @@ extension Proposer {
       let part = graph.part(write)
       let change = Change(
         .transition, graph[row.name], [.set(part, "from", .list(sources.map(row.value))), .set(part, "else", refusal)])
-      return [sources == [.missing] ? change.named(.uniqueInsert) : change]
+      return [warningIfLate(sources == [.missing] ? change.named(.uniqueInsert) : change, guarding: write, by: "from")]
     }
   }
 

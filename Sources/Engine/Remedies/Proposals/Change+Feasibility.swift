@@ -47,13 +47,7 @@ extension Change.Operation {
 
 extension Change.Part {
   func owners(in graph: Graph) -> (node: Node?, channel: Channel?) {
-    let (node, channel): (String?, String?) =
-      switch self {
-      case .node(let name), .step(let name, _, _): (name, nil)
-      case .channel(let name): (nil, name)
-      case .reader(let node, let channel): (node, channel)
-      case .path(let path): (path.first == "nodes" ? path.dropFirst().first : nil, nil)
-      }
+    let (node, channel) = names
     return (
       node.flatMap(graph.node(named:)).map { graph[$0] }, channel.flatMap(graph.channel(named:)).map { graph[$0] }
     )

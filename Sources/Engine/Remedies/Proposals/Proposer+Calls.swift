@@ -48,14 +48,16 @@ extension Proposer {
   }
 
   /// Proposals to add retries to calls that give up at the first failure, as a non-durable caller's do by default.
-  var retries: [Proposal] { calls.filter { $0.attempts == 1 }.map { [set("retry", "3", on: $0.step, .retry)] } }
+  var retries: [Proposal] { calls.filter { $0.attempts == 1 }.map { [retry("3", of: $0.step, on: $0.step)] } }
 
   /// Proposals to lower retry limits. Among other harms, a durable node that retries forever never compensates.
   var fewerRetries: [Proposal] {
     let ofCalls = calls.flatMap { call in
       let owners = (call.attempts == 1 ? [] : [call.step]) + graph.bodies(around: call.step)
       return owners.filter { graph.retry(of: $0) != .times(0) }.map {
-        set("retry", graph.retry(of: $0) == .forever ? "3" : "0", on: $0, .fewerRetries)
+        // Without any retry, what was done twice is lost instead.
+        graph.retry(of: $0) == .forever
+          ? set("retry", "3", on: $0, .fewerRetries) : set("retry", "0", on: $0, .fewerRetries).costing(.lastResort)
       }
     }
     let endless = nodes.filter { graph[$0].work == .durable && graph[$0].policy.retry ?? .forever == .forever }
@@ -66,18 +68,25 @@ extension Proposer {
     let endless = steps.filter { step in
       // A timeout on a person's answer would take silence for an answer, which only the design's owner can decide.
       !graph[step].verb.awaitedSignals.isEmpty && !graph[step].verb.waitsForOutside
-        && graph.timeLimit(ofWait: step) == nil
+        && graph.timeLimit(ofWait: step) == nil && !gatesLaterWork(step)
     }
     // A timeout alone would only hide that an early signal was dropped.
     let waits = [true, false].map { keepsSignals in
       endless.map { step in
-        var timeout = set("timeout", "1h", on: step, .timeouts)
+        var timeout = set("timeout", graph[graph.node(of: step)].work == .durable ? "7d" : "1h", on: step, .timeouts)
         guard let kept = keepingEarlySignals(at: step) else { return timeout }
         timeout.burden = .lastResort
         return keepsSignals ? Change(kept.kind, kept.subject, kept.operations + timeout.operations) : timeout
       }
     }
     return [graph.isOnPlatform ? shorterRuntimes : nestedTimeouts] + waits + [longerDeadlines]
+  }
+
+  /// After a timeout, that work would run without the signal: a tenancy would begin on an unsigned lease.
+  private func gatesLaterWork(_ wait: StepID) -> Bool {
+    index.forwardSteps(of: graph[wait].handler).contains {
+      $0 > wait && !graph.nesting(of: $0).contains(wait) && index.changesSomething($0)
+    }
   }
 
   /// Edits that lower a function's timeout to that of its API, because a cloud platform limits how long an API waits.
@@ -173,10 +182,13 @@ extension Proposer {
     let verbs = handlers.flatMap(index.steps).map { graph[$0].verb }
     let isQuery = !verbs.isEmpty && verbs.allSatisfy { $0.ownEffect == nil && $0.output == nil }
     let mayRefuse = verbs.contains { if case .fail = $0 { true } else { false } }
+    let reportsFailure = index.steps(of: wired.callee).contains {
+      index[$0].role == .fallback && (graph[$0].verb.isStop || isReply($0))
+    }
     // The caller needs the result if it has later steps and the workflow's `goal` depends on the callee.
     let gatesWork =
       graph.workflow.core.contains(wired.to) && index.forwardSteps(of: wired.caller).contains { $0 > wired.step }
-    return isQuery || mayRefuse || gatesWork || call.cache != nil
+    return isQuery || mayRefuse || reportsFailure || gatesWork || call.cache != nil
   }
 
   /// The team that owns a node's dead letters.

@@ -6,6 +6,7 @@ import Primitives
 import ProgressGraph
 import Properties
 import Results
+import Text
 
 /// Timeouts and retries that fit the calls which failed in a run.
 extension Proposer {
@@ -26,7 +27,7 @@ extension Proposer {
 
   func retries(after run: Diagnosis) -> [Proposal] {
     failedCalls(in: run).flatMap {
-      [unsharedRetries(for: $0, $1), retries(for: $0, $1, run), endlessRetries(at: graph.retryOwner(of: $1) ?? $1)]
+      [unsharedRetries(for: $0, $1), retries(for: $0, $1, run), endlessRetries(of: $1)]
     }
   }
 
@@ -68,9 +69,51 @@ extension Proposer {
       waits.total(ofRetries: $0) * 4 >= run.outage * 5
         && (call.policy.byKind != nil || !made.allowsAnother(after: $0 - 1))
     }
-    var retry = set("retry", count.map(YamlValue.count) ?? "forever", on: owner, .retry)
+    if count == nil, fallsBackInOutage(id) { return [] }
+    var retry = retry(count.map(YamlValue.count) ?? "forever", of: id, on: owner)
     if count == nil { retry.burden = .lastResort }
     return [retry] + callersWaiting(run.outage * 2 + (call.timeout.finite ?? .zero), for: id)
+  }
+
+  /// After a lost reply, a callee that refuses repeats would tell the client that its work failed. No expectation
+  /// shows that wrong answer, so the same edit makes the callee give its first answer again.
+  ///
+  /// - Parameter owner: the call, or the block that retries it.
+  func retry(_ count: YamlValue, of call: StepID, on owner: StepID) -> Change {
+    var retry = set("retry", count, on: owner, .retry)
+    guard graph[graph.node(of: call)].kind == .client, let handler = graph[call].verb.callee,
+      refusesRepeat(handler), graph[graph[handler].node].work == .none
+    else { return retry }
+    let callee = graph[graph[handler].node]
+    let replay = set("work", .word(WorkControl.idempotent.rawValue), on: graph[handler].node, .idempotent)
+    guard replay.isFeasible(in: graph) else {
+      retry.assumption = "the client can tell when `\(clipped(callee.name))` refuses a retry of work that it has done"
+      return retry
+    }
+    var both = Change(.retry, retry.subject, retry.operations + replay.operations)
+    both.assumption = "each request has an id, under which `\(clipped(callee.name))` stores its answer for a retry"
+    return both
+  }
+
+  /// True if the handler fails on a row in the state that it has itself written.
+  private func refusesRepeat(_ handler: HandlerID) -> Bool {
+    func fails(_ branch: [StepID]) -> Bool {
+      index.nested(in: branch).contains { if case .fail = graph[$0].verb { true } else { false } }
+    }
+    let steps = index.steps(of: handler).map { graph[$0] }
+    return steps.filter(\.writesRow).contains { write in
+      guard let row = write.row else { return false }
+      // A counter, or a write that only tests its row, leaves no state that is known here.
+      let written = row.state(after: .missing)
+      guard row.change == nil || row.change == .set(written) else { return false }
+      if row.states?.contains(written) == false, row.otherwise.map(fails) ?? true { return true }
+      return steps.contains { read in
+        guard read.readsRow, read.rowName == write.rowName, let row = read.row, !row.branches.isEmpty else {
+          return false
+        }
+        return fails(row.branches[row.branch(for: written)])
+      }
+    }
   }
 
   /// More retries ride out no outage while the other requests use up the budget, or keep the breaker open.
@@ -81,11 +124,19 @@ extension Proposer {
   }
 
   /// No number of retries outlasts every outage, but a durable node can wait.
-  private func endlessRetries(at id: StepID) -> Proposal {
-    guard graph[graph.node(of: id)].work == .durable, graph.retry(of: id) != .forever else { return [] }
+  private func endlessRetries(of call: StepID) -> Proposal {
+    let id = graph.retryOwner(of: call) ?? call
+    guard graph[graph.node(of: id)].work == .durable, graph.retry(of: id) != .forever, !fallsBackInOutage(call) else {
+      return []
+    }
     var retry = set("retry", "forever", on: id, .retry)
     retry.burden = .lastResort
     return [retry]
+  }
+
+  /// True for a call that only an outage or a timeout sends to its `on_error`. Endless retries would switch that off.
+  func fallsBackInOutage(_ step: StepID) -> Bool {
+    graph[step].verb.callee != nil && !graph.catchers(of: step).isEmpty && !index.canRefuse(step)
   }
 
   /// Edits that raise each upstream caller's timeout above its callee's, so that all wait for a step of this length.
@@ -101,5 +152,4 @@ extension Proposer {
     }
     return changes
   }
-
 }

@@ -26,6 +26,12 @@ extension Proposer {
   /// for a real field that many requests share.
   private static let recordsOfOneRequest = ["order", "payment", "booking", "transfer", "job"]
 
+  /// Those who make many requests. One step may rightly happen once for each of them, as a welcome mail does.
+  private static let parties = [
+    "user", "customer", "account", "member", "employee", "patient", "tenant", "org", "organization", "company", "team",
+    "merchant", "seller", "store", "device",
+  ]
+
   /// The ids that a new key at these steps can take over, with those under `unique` first. The key of a write can also
   /// name a row that many requests use, such as a cart by `user_id`. On a charge, that drops the user's next order.
   private func borrowableIDs(at steps: [StepID]) -> [NameID] {
@@ -33,8 +39,11 @@ extension Proposer {
     let usual = ["id", "idempotency_key"] + nouns.map { $0 + "_id" }
     let ofOtherSteps = graph.stepIDs.filter { !isWrite($0) }.compactMap { graph[$0].verb.identity }
     let ids = fields.ids(ofRequestsAt: steps)
-    let borrowed = ids.filter { ofOtherSteps.contains($0) || usual.contains(graph[$0]) }
-    return (ids.filter(graph.workflow.unique.contains) + borrowed).withoutRepeats
+    let ofParties = Self.parties.flatMap { [$0, $0 + "_id"] }
+    let borrowed = ids.filter {
+      ofOtherSteps.contains($0) && !ofParties.contains(graph[$0]) || usual.contains(graph[$0])
+    }
+    return (ids.filter(graph.workflow.unique.contains) + borrowed.filter { !fields.groupsRequests($0) }).withoutRepeats
   }
 
   /// A name for the id of a request, which no field has that requests can share.

@@ -87,7 +87,7 @@ extension Proposer {
     let fallback = refusal(of: write).map { Change.Operation.set(graph.part(write), "else", $0) }
     let operations = [.set(graph.part(write), "if", "unchanged"), fallback].compactMap(\.self)
     let change = Change(.conditionalWrite, graph[write].rowName.map { graph[$0] } ?? subject(of: write), operations)
-    return isInsert(write) ? change.named(.uniqueInsert) : change
+    return warningIfLate(isInsert(write) ? change.named(.uniqueInsert) : change, guarding: write, by: "if")
   }
 
   private func isInsert(_ write: StepID) -> Bool { reads(before: write).contains { isInsert(write, after: $0) } }

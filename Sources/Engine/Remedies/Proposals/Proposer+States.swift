@@ -80,13 +80,44 @@ extension Proposer {
     guard decides, sources.contains(where: { access.state(after: $0) != $0 }) else { return nil }
     let part = graph.part(write)
     let from = Change.Operation.set(part, "from", .list(sources.map(row.value)))
-    return Change(
-      .transition, graph[row.name], access.otherwise == nil ? [from, .set(part, "else", fallback)] : [from])
+    let operations = access.otherwise == nil ? [from, .set(part, "else", fallback)] : [from]
+    return warningIfLate(Change(.transition, graph[row.name], operations), guarding: write, by: "from")
+  }
+
+  /// A guard cannot stop an effect that comes before it. If an expiry or a cancellation wins the row meanwhile, the
+  /// customer has paid for nothing, and the row no longer shows it.
+  ///
+  /// - Parameter key: the key that `change` sets on the write.
+  func warningIfLate(_ change: Change, guarding write: StepID, by key: String) -> Change {
+    let effects = index.steps(of: graph[write].handler).filter { step in
+      index.precedes(step, write) && !graph.nesting(of: write).contains(step) && index.actsOutside(step)
+    }
+    guard !effects.isEmpty, hasRival(write) else { return change }
+    let note = "if this write is refused, take back \(labels(of: effects).filter { $0 != "`" })"
+    let operations = change.operations + [.annotate(graph.part(write), key, heading: "in code", note)]
+    var late = Change(change.kind, change.subject, operations).named(change.pattern).costing(.lastResort)
+    late.assumption = "\(labels(of: effects)) is taken back if the write is refused"
+    return late
+  }
+
+  /// True if the work of another request or of a timer moves the row to another state, and not back to its first.
+  private func hasRival(_ write: StepID) -> Bool {
+    guard let access = graph[write].row, let row = access.declared, case .set(let own) = access.change else {
+      return false
+    }
+    let first = graph.rows[row].values.first { $0 != .missing }
+    let request = handlers(inRequestsOf: write)
+    return graph.steps.contains { other in
+      guard other.row?.declared == row, case .set(let state) = other.row?.change else { return false }
+      return state != own && state != first && !request.contains(other.handler)
+    }
   }
 
   /// For each claim of a consumer, a node that releases old claims and sends their message again.
   var sweeps: [Proposal] {
-    steps.filter(coupling.wiring.guards.isClaim).compactMap { claim in
+    // A client's call is not turned into a message only so that a sweep can send it again.
+    guard !draft.changes.contains(where: { $0.burden == .newInterface }) else { return [] }
+    return steps.filter { coupling.wiring.guards.isClaim($0) && isEndedByOwnWork($0) }.compactMap { claim in
       let handler = graph[claim].handler
       guard let access = graph[claim].row, let position = access.declared, case .set(let claimed) = access.change,
         let earlier = access.states?.first, let channel = graph[handler].channels.first.map({ graph[$0] }),
@@ -102,6 +133,13 @@ extension Proposer {
       // The holder of an old claim may only be slow.
       let keys = keys(toRepeat: siblings(of: claim).filter { $0 > claim })
       return [Change(.sweep, name, [.set(.path(["nodes"]), "\(name)-sweeper", node)])] + keys
+    }
+  }
+
+  /// False for a state in which the row waits for other work, such as a callback. That can rightly take any time.
+  private func isEndedByOwnWork(_ claim: StepID) -> Bool {
+    index.work(of: index.steps(of: graph[claim].handler).filter { $0 > claim }).contains {
+      graph[$0].isTransition && graph[$0].row?.declared == graph[claim].row?.declared
     }
   }
 }

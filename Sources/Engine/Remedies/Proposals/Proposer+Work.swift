@@ -14,9 +14,17 @@ extension Proposer {
       // A transaction covers writes and, as an outbox, messages. It cannot roll back calls or external effects.
       return control != .transactional || graph[id].handlers.flatMap { graph[$0].steps }.allSatisfy(fitsTransaction)
     }.map { id in
-      var change = set("work", .word(control.rawValue), on: id, kind)
-      if control == .durable, isGateway(id) { change.burden = .lastResort }
       let own = graph[id].handlers.flatMap(index.steps)
+      // A durable node retries without limit unless a call says otherwise.
+      let caught = own.filter {
+        fallsBackInOutage($0) || graph[$0].verb.callee != nil && graph[$0].verb.onError == .ignore
+      }
+      let limited = caught.filter { control == .durable && graph.policy(of: $0).retry == nil }
+      let settings =
+        [set("work", .word(control.rawValue), on: id, kind)]
+        + limited.filter { graph.retry(of: $0) == .times(0) }.map { set("retry", "0", on: $0, kind) }
+      var change = Change(kind, graph[id].name, settings.flatMap(\.operations))
+      if control == .durable, isGateway(id) { change.burden = .lastResort }
       let unkeyed = own.filter { graph[$0].effect != nil && index.isOutsideEffect($0) && graph[$0].verb.key == nil }
       if control == .idempotent, !unkeyed.isEmpty {
         // The node's own record cannot cover a crash between the effect and that record.

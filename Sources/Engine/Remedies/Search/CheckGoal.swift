@@ -60,6 +60,8 @@ final class CheckGoal: Goal {
   let request: FixRequest
   var criteria = AcceptanceCriteria()
   var scope = Scope.anything
+  /// True while only edits with `Change.isModest` are proposed.
+  var isModest = false
   /// The edits that are not proposed, whatever their values.
   var avoided: [Change] = []
   /// Call `begin` again after a change.
@@ -115,7 +117,7 @@ final class CheckGoal: Goal {
     let names = [defect.subject] + defect.names + anomalies.flatMap(\.failure.members)
     let codes = [defect.code] + anomalies.map(\.code.rawValue)
     return ((overload ?? []) + Proposer.proposals(against: codes, about: names, in: draft, run: diagnosis)).filter {
-      $0.allSatisfy { scope.allows($0) && !avoided.contains(where: $0.isVariant) }
+      $0.allSatisfy { scope.allows($0) && (!isModest || $0.isModest) && !avoided.contains(where: $0.isVariant) }
         && (extent == .whole || !$0.mayDisableSteps(of: draft.graph))
     }
   }

@@ -162,6 +162,7 @@ public struct FixSearch {
         keep(fix)
         if !plan.fixes[0].behaviorChanges.isEmpty { openings = opening.avoiding(fix) + openings }
       } else if proven.isEmpty, goal.request.isThorough, isFirst || !start.isEmpty {
+        if isFirst { repairModestly(from: start) }
         // Check the best partial fix now, because the other approaches may use up the budget.
         checkCandidate()
       }
@@ -241,10 +242,25 @@ public struct FixSearch {
     }
   }
 
+  /// An attempt at a complete fix may take a demanding edit early on, and then has no partial fix to offer.
+  private mutating func repairModestly(from changes: [Change]) {
+    (goal.scope, goal.avoided, goal.isModest) = (.anything, [], true)
+    defer { goal.isModest = false }
+    guard let start = goal.quickly([original.making(changes.filter(\.isModest))]).first else { return }
+    var search = RepairSearch(goal, mostTrials: Self.mostTrialsInPart)
+    noteCandidate(among: search.repair(start))
+  }
+
   private func isSafe(_ trial: CheckTrial) -> Bool { !trial.draft.changes.mayDisableSteps(of: original.graph) }
 
   private func isBetter(_ trial: CheckTrial, than best: CheckTrial?) -> Bool {
-    guard trial.isOfferable, trial.defects.count < plan.defects.count, !goal.addsRepeat(trial) else { return false }
+    // A workflow engine or an invented undo can be the price of a passing design, but not of one that still fails.
+    let isModest = trial.draft.changes.allSatisfy(\.isModest)
+    return isModest && trial.isOfferable && trial.defects.count < plan.defects.count && ranks(trial, before: best)
+      && !goal.addsRepeat(trial)
+  }
+
+  private func ranks(_ trial: CheckTrial, before best: CheckTrial?) -> Bool {
     guard let best, !best.draft.changes.isEmpty else { return true }
     // A quick check of no edits only misses defects.
     guard !trial.draft.changes.isEmpty else { return false }
@@ -309,7 +325,8 @@ public struct FixSearch {
     let graph = original.graph
     guard goal.request.isThorough, !graph.isOnPlatform else { return }
     guard graph.steps.count >= (graph.hasRows ? Self.manyStepsWithRows : Self.manySteps) else { return }
-    defer { goal.extent = .whole }
+    goal.isModest = true
+    defer { (goal.extent, goal.isModest) = (.whole, false) }
     for extent in [CheckExtent.rules, .withoutFaults] + (graph.hasRows ? [.withoutRaces] : []) {
       goal.extent = extent
       guard let report = goal.wholly(original)?.report, !goal.isStopped else { return }

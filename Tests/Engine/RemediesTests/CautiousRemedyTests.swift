@@ -1,0 +1,153 @@
+import DesignRules
+import LabEngine
+import ProgressGraph
+import Results
+import Testing
+
+@testable import Remedies
+
+/// Edits that pass a check, or a part of it, and would make the real system worse.
+@Suite struct CautiousRemedyTests {
+  private func offers(for design: String) -> [String] { plan(load(design), mostRuns: 3_000).offers.map(\.text) }
+
+  @Test(arguments: ["{effect: welcome}", "{choose: {known: [{effect: welcome}], unknown: [{fail: bad_address}]}}"])
+  func `a node that becomes durable does not retry an optional call forever`(mail: String) {
+    let design = """
+      nodes:
+        app: {kind: client, do: [{call: members, timeout: 30s}]}
+        members: {do: [{call: bank, key: id}, {write: member, key: id}, {call: mailer, key: id, on_error: ignore}]}
+        bank: {kind: external, idempotency: true, do: [{effect: fee}]}
+        mailer: {kind: external, idempotency: true, do: [\(mail)]}
+      expect: {once: [fee], all_or_none: [[fee, member]]}
+      """
+    let durable = offers(for: design).filter { $0.contains("work: durable") }
+    #expect(!durable.isEmpty && durable.allSatisfy { $0.contains("on_error: ignore, retry: 0") })
+  }
+
+  @Test func `a failover is not switched off by endless retries`() {
+    let design = """
+      nodes:
+        donor: {kind: client, do: [{call: gifts, timeout: 30s}]}
+        gifts: {do: [{call: first, timeout: 5s, on_error: [{call: second}]}]}
+        first: {kind: external, do: [{effect: card, key: id}]}
+        second: {kind: external, do: [{effect: wallet, key: id}]}
+      expect: {exclusive: [[card, wallet]]}
+      """
+    let found = plan(load(design), mostRuns: 3_000)
+    #expect(found.verdict == .fail && found.offers.allSatisfy(\.behaviorChanges.isEmpty))
+  }
+
+  @Test(arguments: [("", false), (", undo: {effect: refund, key: id}", true)])
+  func `a booking moves behind a payment only if the design can refund that`(undo: String, isMoved: Bool) {
+    let design = """
+      nodes:
+        site: {kind: client, do: [{call: trip, key: id}]}
+        trip:
+          work: durable
+          do:
+            - {reply: started}
+            - {call: airline, key: id, retry: 3}
+            - {call: bank, key: id\(undo)}
+        airline: {kind: external, do: [{effect: seat, key: id}]}
+        bank:
+          kind: external
+          idempotency: true
+          do: [{choose: {accepted: [{effect: charge, key: id}], refused: [{fail: declined}]}, recorded: true}]
+      expect: {all_or_none: [[seat, charge]]}
+      """
+    let changes = plan(load(design), mostRuns: 3_000).offers.flatMap(\.changes)
+    #expect(changes.contains { $0.kind == .lastStep } == isMoved)
+  }
+
+  private static let deposit = """
+    rows: {slot: {by: slot_id, states: [held, confirmed, released], initial: held}}
+    nodes:
+      patient: {kind: client, do: [{call: clinic}]}
+      clinic:
+        do:
+          - {read: slot, is: {released: [{stop: expired}]}}
+          - {effect: deposit, key: slot_id}
+          - {write: slot, to: confirmed}
+      reaper:
+        trigger: every 5m
+        do: [{scan: slot, in: [held], older: 15m, do: [{write: slot, from: [held], to: released, else: []}]}]
+    workflow: {unique: [slot_id]}
+
+    """
+
+  @Test func `a guard after a payment says that a refused request needs a refund`() {
+    let guarded = offers(for: Self.deposit)
+    #expect(!guarded.isEmpty && guarded.allSatisfy { $0.contains("if this write is refused, take back deposit") })
+  }
+
+  @Test func `such a guard is no partial remedy`() {
+    let found = plan(load(Self.deposit + "expect: {implies: [{if: deposit, then: {slot: confirmed}}]}"))
+    #expect(found.verdict == .fail && found.offers.flatMap(\.changes).allSatisfy { $0.pattern != .conditionalWrite })
+  }
+
+  @Test func `a partial remedy invents no undo, and keeps the edits that stand alone`() throws {
+    let design = """
+      channels: {payments: {product: kafka, key: card_id}}
+      nodes:
+        terminal: {kind: client, do: [{publish: payments}]}
+        scorer:
+          engine: flink
+          checkpoint: 30s
+          trigger: payments
+          do: [{choose: {suspicious: [{call: cards}, {call: cases}], normal: []}}]
+        cards: {do: [{effect: freeze, key: payment_id}]}
+        cases: {do: [{effect: case}]}
+      expect: {at_most_once: [freeze, case], all_or_none: [[freeze, case]]}
+      """
+    let kinds = try #require(plan(load(design), mostRuns: 8_000).partial).fix.changes.map(\.kind)
+    #expect(kinds.contains(.key) && !kinds.contains(.undo))
+  }
+
+  @Test func `no timeout lets the work after a wait run without its signal`() throws {
+    func proposesTimeout(_ steps: String) throws -> Bool {
+      let design = """
+        nodes:
+          agent: {kind: client, do: [{call: lease}]}
+          lease: {work: durable, do: [{reply: started}, {call: esign}, \(steps)]}
+          esign: {do: [{signal: signed}]}
+        """
+      return Proposer(try #require(Draft(load(design))), about: ["lease"]).timeouts.joined().contains {
+        $0.subject == "wait"
+      }
+    }
+    #expect(try !proposesTimeout("{wait: signed}, {effect: tenancy, key: id}"))
+    #expect(try proposesTimeout("{wait: {signed: [{effect: tenancy, key: id}]}}"))
+  }
+
+  @Test func `the removal of all retries is a last resort`() throws {
+    let design = "nodes: {web: {kind: client, do: [{call: wallet, retry: 2}]}, wallet: {do: [{effect: gems}]}}"
+    let changes = Proposer(try #require(Draft(load(design))), about: ["wallet"]).fewerRetries.joined()
+    #expect(changes.map(\.isLastResort) == [true])
+  }
+
+  @Test(arguments: [(", {write: job, to: done}", true), ("", false)])
+  func `a sweep does not release a row that waits for a callback`(ending: String, isSwept: Bool) throws {
+    let design = """
+      rows: {job: {by: job_id, states: [submitted, done]}}
+      channels: {jobs: {kind: queue}}
+      nodes:
+        web: {kind: client, do: [{send: jobs}]}
+        vendor: {kind: client, do: [{call: callback}]}
+        worker: {trigger: jobs, do: [{write: job, from: [missing], to: submitted, else: []}\(ending)]}
+        callback: {do: [{write: job, from: [submitted], to: done, else: []}]}
+      expect: {ends: {job: [done]}}
+      """
+    #expect(Proposer(try #require(Draft(load(design))), about: ["worker"]).sweeps.isEmpty != isSwept)
+  }
+
+  @Test func `a partition key is not borrowed from another effect`() throws {
+    let design = """
+      channels: {delays: {kind: topic, key: booking_id}}
+      nodes:
+        airline: {kind: client, do: [{publish: delays}]}
+        care: {trigger: delays, do: [{effect: new_seat, key: booking_id}, {effect: voucher}]}
+      expect: {once: [voucher]}
+      """
+    #expect(Proposer(try #require(Draft(load(design))), about: ["care"]).keyFields == ["request_id"])
+  }
+}

@@ -52,8 +52,8 @@ struct LogCommand: ParsableCommand {
   @Option(
     help: ArgumentHelp(
       """
-      Start with the schedule in this file: one step per line, as runs print them. A run stops at its end; a search \
-      starts there.
+      Start with the schedule in this file: one step per line, such as `S1: crashes`. A run stops at its end; a \
+      search starts there.
       """, valueName: "file"), completion: .file())
   var script: String?
 

@@ -79,14 +79,14 @@ import Testing
 
     If the search tried the cause and no run shows the anomaly, `check` lowers the error to a warning and says so. \
     Half-done work that is parked or waiting does not count while `all_or_none` holds and no step is a `fail`. This \
-    applies to \(codes(where: \.isRefutable)). The other rules depend on what the search does not try, such as a lost \
+    applies to \(codes(where: \.isRefutable)). Most other rules depend on what the search does not try, such as a lost \
     disk, load or two faults. The error also stays:
 
     - in `lint`, in infrastructure files, and if you have configured the rule's severity;
-    - if the search is incomplete, tried only representatives, or left out a group of entry points, a combination of \
-    branches, or a kind of fault that the rule needs;
+    - if the search is incomplete, tried only representatives, or left something out, such as a group of entry points, \
+    a combination of branches, or a kind of fault that the rule needs;
     - if no run reached an input, a handler or an effect of the nodes that the finding names;
-    - under `max_outage`, for the rules about work that runs out of retries;
+    - under `max_outage`, for HW102, HW109 and HW403;
     - if the node is a client or `managed`, or has work that only a fault starts, such as an `undo` or a dead letter.
 
     A finding needs no waiver if [`tolerate`](graph-file.md#expectations) covers every anomaly that it predicts, for \

@@ -6,8 +6,8 @@ public struct Acceptance: CouplingMetric {
   public static let card = MetricCard(
     id: "M6", theme: .progress, title: "completion",
     definition: """
-      Acceptance is the chance that everything before the first stored edge is up. Completion is eventually certain if \
-      every core effect has a reliable trigger; otherwise it needs all core nodes up at once.
+      Acceptance is the chance that everything the first request waits for is up (M5). Completion is eventually \
+      certain if every core effect has a reliable trigger; otherwise it needs all core nodes up at once.
       """,
     formula: "acceptance = M5 from the start, without the client itself; completion = 1 if M11 = 1, else product of "
       + "a(v) over the core",

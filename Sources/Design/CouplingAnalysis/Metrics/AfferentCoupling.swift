@@ -6,7 +6,7 @@ import Text
 public struct AfferentCoupling: WeightedCoupling {
   public static let card = MetricCard(
     id: "M15", theme: .change, title: "afferent coupling",
-    definition: "The nodes that call a node, plus half a point for each node that reads its records.",
+    definition: "The nodes that call a node, plus half a point for each reader of each channel that it writes.",
     formula: "Ca(v) = |callers of v| + 0.5 |consumers of the channels v writes|",
     advice: "A high figure is fine. It shows where to keep the interface stable, version it and announce changes.",
     source: "afferent coupling as in R. C. Martin, *OO Design Quality Metrics* (1994), for services")

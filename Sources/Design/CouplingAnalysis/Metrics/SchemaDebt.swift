@@ -7,7 +7,8 @@ public struct SchemaDebt: CouplingMetric {
   public static let card = MetricCard(
     id: "M17", theme: .change, title: "schema risk",
     definition: """
-      The readers of each topic or table that has no compatibility rule. They break when a producer renames a field.
+      The readers of each topic or table that has `compat: none`, or neither `schema` nor `compat`. They break when a \
+      producer renames a field.
       """,
     formula: "consumers(c) x (1 if compat(c) = none, else 0)",
     advice: "Declare `schema` and `compat`. An unversioned schema with many readers couples them like a monolith.",

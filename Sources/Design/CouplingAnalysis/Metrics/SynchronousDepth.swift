@@ -5,7 +5,7 @@ public import ProgressGraph
 public struct SynchronousDepth: CouplingMetric {
   public static let card = MetricCard(
     id: "M7", theme: .runtime, title: "synchronous depth",
-    definition: "The number of calls in the longest synchronous chain, counted from the client.",
+    definition: "The number of calls in the longest synchronous chain.",
     formula: "edges of the longest path in S; unbounded on a cycle",
     advice: """
       Keep it to three, because latencies add up and availabilities multiply. Cut the chain at the first call whose \

@@ -6,7 +6,10 @@ import ProgressGraph
 enum AwaitedBystander: Rule {
   static let guide = RuleGuide(
     code: "HW307", title: "indirect edge made synchronous", grade: .warning,
-    what: "A core node awaits a call to a node outside `workflow.core`, and no `on_error` catches its errors.",
+    what: """
+      A core node awaits a call to a node outside `workflow.core`, and no `on_error` catches its errors. A call in an \
+      `undo` or a fallback is exempt.
+      """,
     why: """
       If the CRM is down, customers cannot buy, although the purchase does not need it. Each such call lowers the \
       workflow's availability and adds to its latency.

@@ -7,8 +7,9 @@ enum BatchTooLong: Rule {
   static let guide = RuleGuide(
     code: "HW113", title: "batch longer than the runtime limit", grade: .error,
     what: """
-      A consumer's worst-case time (M8) for a full `batch`, its own or its product's default, reaches its \
-      `max_runtime`. Where that time has no bound, its `latency` counts. Durable nodes and stream jobs are exempt.
+      A consumer's worst-case time (M8) for a full `batch` of several records, its own or its product's default, \
+      reaches its `max_runtime`. Where that time has no bound, its `latency` counts. Durable nodes and stream jobs are \
+      exempt.
       """,
     why: """
       Batches are small while traffic is light, so every test passes. A backlog fills them. Then each attempt is \

@@ -7,13 +7,13 @@ enum DualWrite: Rule {
   static let guide = RuleGuide(
     code: "HW201", title: "dual write", grade: .error,
     what: """
-      A handler writes to its database and sends a message, but not in the same `tx`. Durable nodes, transactional \
-      nodes and stream jobs are exempt. So is a handler that writes first, deduplicates the write, and is \
-      retried until it is done: by a durable caller that never gives up, or by a channel with a `dlq` and a \
-      `redrive` owner. It must have no branch or condition by which a retry could skip the message. A polling \
-      relay is exempt too: an `every` handler whose only write is its last step, right after its messages. \
-      A status update right before a message is a warning, unless a redelivery sends the message again or a scan \
-      selects that status. A client's retries do not count.
+      A handler writes to its database and sends a message, but not in the same `tx`. Durable nodes that resume their \
+      runs, transactional nodes, stream jobs, externals and clients are exempt. So is a handler that writes first, \
+      deduplicates the write, and is retried until it is done: by a durable caller that never gives up, or by a \
+      channel with a `dlq` and a `redrive` owner. It must have no branch or condition by which a retry could skip the \
+      message. A polling relay is exempt too: an `every` handler whose only write is its last step, right after its \
+      messages. A status update right before a message is a warning, unless a redelivery sends the message again or a \
+      scan selects that status. A client's retries do not count.
       """,
     onPlatform: .init(
       what: """

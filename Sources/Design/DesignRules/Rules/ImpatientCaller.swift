@@ -10,16 +10,16 @@ enum ImpatientCaller: Rule {
     what: """
       An awaited call's `timeout` is shorter than the handler's worst-case time, including all downstream attempts and \
       backoffs (M8). A retried call to a durable node is exempt if it joins the run that it started. A durable caller \
-      is checked unless `late` accepts a late result, and with `attempts: server` so are its own steps. A `timeout` \
-      below a function's written `max_runtime` is a warning, because the function may finish sooner. So is a \
-      `within` that is shorter than the callee's time, unless an `on_error` catches it.
+      is checked unless `late` accepts a late result or the callee is durable too. With `attempts: server`, its own \
+      steps are checked too. A `timeout` below a function's written `max_runtime` is a warning, because the function \
+      may finish sooner. So is a `within` that is shorter than the callee's time, unless an `on_error` catches it.
       """,
     onPlatform: .init(
       what: """
-        Only API routes are checked. It is a warning if the timeout of a function exceeds that of the route that \
-        calls it, except for 30 s against 29 s. Functions that get their timeout from one line share one finding. \
-        A timeout of 5 minutes or more, or one that three functions have, is taken for a ceiling. It gives a note, \
-        unless the function sends, calls or has an effect that a second request would repeat.
+        Only API routes are checked. It is a warning if the timeout of a function exceeds that of the route that calls \
+        it, except for 30 s against 29 s. Functions that get their timeout from one line share one finding. A timeout \
+        of 5 minutes or more, or one that three functions have, is taken for a ceiling. Without `expect` it gives a \
+        note, unless the function sends, calls or has an effect that a second request would repeat.
         """, isReproducible: false,
       why: """
         API Gateway answers with an error after 29 s (30 s for an HTTP API), but does not stop the \

@@ -10,9 +10,9 @@ enum LeaseTooShort: Rule {
     code: "HW106", title: "lease shorter than the work", grade: .error,
     what: """
       A consumer's worst-case time (M8), for a whole `batch` and its `window`, is longer than it may hold a delivery: \
-      `max_hold`, or else a queue's `lease`. Topics are checked if they have a `product`, `max_hold` or batches. \
-      Durable nodes are exempt unless they have `ack: end`, because they accept a record at once. \
-      A function's `max_runtime`, where it is written, counts as its worst case. With `delays: consumer`, the \
+      `max_hold`, or else a queue's `lease`. Topics are checked if they have a `product`, `max_hold` or batches, or a \
+      consumer with `ack: end`. Other durable nodes are exempt, because they accept a record at once. So are stream \
+      jobs. A function's `max_runtime`, where it is written, counts as its worst case. With `delays: consumer`, the \
       `delay` of a message must be shorter than the hold, too. A poll is a batch.
       """,
     onPlatform: .init(

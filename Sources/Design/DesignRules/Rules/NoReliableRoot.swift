@@ -7,10 +7,10 @@ enum NoReliableRoot: Rule {
   static let guide = RuleGuide(
     code: "HW101", title: "no reliable root", grade: .error,
     what: """
-      The workflow has `must_complete`, but nothing upstream of a core effect is stored: there is no queue, topic or \
-      durable node, and the first handler does not commit its work together with a message. Client retries do not \
-      count, because the client can go away. Nor does a node with `on_restart: abandon`, or a reader that skips a \
-      record when its call fails.
+      The workflow has `must_complete`, but a core effect has no reliable trigger (M11), such as a queue, a topic, a \
+      durable node or an `every` timer, and its handler does not commit its work together with a message. Client \
+      retries do not count, because the client can go away. Nor does a node with `on_restart: abandon`, a reader that \
+      acknowledges first or skips a record when its call fails, or a trigger before a one-way call.
       """,
     why: """
       If the process crashes, the request existed only in its memory, and the user may have closed the page. Nothing \

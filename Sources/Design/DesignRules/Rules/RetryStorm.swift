@@ -10,7 +10,7 @@ enum RetryStorm: Rule {
     code: "HW304", title: "retry amplification", grade: .warning,
     what: """
       Retries along a chain of awaited calls can turn one request into more than \(Int(most)) at the last node (M9). \
-      The `retry` of a block multiplies those of its calls.
+      The `retry` of a block multiplies those of its calls. The calls of a durable node do not count.
       """,
     why: """
       Retries at each level multiply. The last service is already overloaded when it receives ten times its usual \

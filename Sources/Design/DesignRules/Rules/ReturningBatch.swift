@@ -8,7 +8,7 @@ enum ReturningBatch: Rule {
     code: "HW210", title: "one failure repeats a whole batch", grade: .warning,
     what: """
       A reader has a `batch` with `partial: all` or `partial: rest`, and a `write` or `effect` that nothing \
-      deduplicates.
+      deduplicates. It is exempt if no failed record returns to it, as with `ack: before`.
       """,
     why: """
       One malformed record is enough, without any crash. The successful records of its batch are redelivered with it, \

@@ -9,7 +9,8 @@ enum SilentDrop: Rule {
     code: "HW110", title: "product drops what keeps failing", grade: .warning,
     what: """
       A channel with a `product` has a delivery limit and no `dlq`. A node with `skip_poison: drop` is exempt, because \
-      it drops records on purpose. So is a reader with `on_error: skip` or `skip_rest`.
+      it drops records on purpose. So is a reader that does not ask for a failed record again, as with `on_error: \
+      skip` or `skip_rest`.
       """,
     onPlatform: .init(
       what: """

@@ -6,7 +6,9 @@ import ProgressGraph
 enum TimerInMemory: Rule {
   static let guide = RuleGuide(
     code: "HW107", title: "timer in memory", grade: .warning,
-    what: "A core node has a `cron` trigger, or uses `wait: DURATION` without being durable.",
+    what: """
+      A core node has a `cron` trigger. Or it uses `wait: DURATION`, and is not durable or has `on_restart: abandon`.
+      """,
     why: """
       Every deployment restarts the process and discards its timers, without any error. A `cron` firing is skipped if \
       no instance is up at that time. With several instances, each has its own timer and does the work.

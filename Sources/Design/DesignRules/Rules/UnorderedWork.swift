@@ -9,9 +9,9 @@ enum UnorderedWork: Rule {
     what: """
       A channel or node in `expect.ordered` does not keep that order: its `key` is different or missing, a queue lacks \
       `fifo`, a topic has `fifo: false`, or records with the same value run concurrently without `serial`. Ordered \
-      channels wait for each acknowledgement, whatever the `concurrency`, but `work: durable`, `ack: before` and \
-      `ack: fetch` acknowledge before the work is done. Writes with a `version` need no order. With \
-      `on_error: later`, a record that fails is overtaken.
+      channels wait for each acknowledgement, whatever the `concurrency`, but `work: durable` and `ack: before`, \
+      `fetch` or `poll` acknowledge before the work is done. A handler that writes only with a `version` is exempt, \
+      with its other effects. With `on_error: later`, a record that fails is overtaken.
       """,
     why: """
       Two workers each take one of two changes to the same customer, and either can finish last. Then "cancelled" is \

@@ -6,8 +6,9 @@ enum UnrepeatableCompensation: Rule {
   static let guide = RuleGuide(
     code: "HW404", title: "compensation that cannot be repeated", grade: .error,
     what: """
-      Nothing deduplicates an `undo`: it has no `key`, and the handler it calls has neither keys nor `work`. `work: \
-      durable` is not enough, because a crash between the effect and its journal entry repeats it.
+      Nothing deduplicates an `undo`: its effect, or one in the handler it calls, has neither a `key` nor `work` that \
+      covers it. The `key` of a call counts only at an external with `idempotency: true`. `work: durable` is not \
+      enough, because a crash between the effect and its journal entry repeats it.
       """,
     why: """
       A compensation must not fail, so it is retried until it succeeds, and its responses can be lost like any others. \
@@ -28,7 +29,7 @@ enum UnrepeatableCompensation: Rule {
         trip: {work: durable, do: [{call: hotel.book, undo: {call: hotel.cancel}}]}
         hotel: {handlers: {book: [{effect: booked, key: trip_id}], cancel: [{effect: cancelled, key: trip_id}]}}
       expect: {once: [booked]}
-      """, fix: "give the `undo` the same `key` as the step that it compensates",
+      """, fix: "give the effect of the `undo` the same `key` as the step that it compensates",
     references: [
       "Hector Garcia-Molina and Kenneth Salem, Sagas (1987): https://doi.org/10.1145/38713.38742",
       "Chris Richardson, Saga: https://microservices.io/patterns/data/saga.html",

@@ -6,9 +6,9 @@ enum UnstoredWaiter: Rule {
   static let guide = RuleGuide(
     code: "HW407", title: "asynchronous reply without a stored waiter", grade: .error,
     what: """
-      A node that is not durable waits for a signal or sends with `reply_to`, without first storing anything to match \
-      the reply to. Also reported: a `wait` for a signal with no `timeout` and no `within` around it. A wait `from: \
-      outside` needs no time limit, because the design assumes that somebody answers.
+      A node that is neither durable nor a client waits for a signal or sends with `reply_to`, without first storing \
+      anything to match the reply to. Also reported: a `wait` for a signal with no `timeout` and no `within` around \
+      it. A wait `from: outside` needs no time limit, because the design assumes that somebody answers.
       """,
     onPlatform: .init(
       what: """

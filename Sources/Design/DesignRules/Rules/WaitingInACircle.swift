@@ -6,7 +6,10 @@ import ProgressGraph
 enum WaitingInACircle: Rule {
   static let guide = RuleGuide(
     code: "HW302", title: "synchronous cycle", grade: .error,
-    what: "Nodes call each other in a cycle and each waits for the next, or a node waits for its own reply (M19).",
+    what: """
+      Nodes call each other in a cycle and each waits for the next, or a node waits for its own reply (M19). The calls \
+      of a durable node do not count.
+      """,
     onPlatform: .init(
       what: """
         Applies without `expect`. State machines that start each other and wait are an error too, although a durable \

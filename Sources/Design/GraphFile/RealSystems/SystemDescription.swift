@@ -37,7 +37,7 @@ extension RealSystem.Traits {
       holdIsRuntime ? "A `max_hold` that you write is the default `max_runtime` of the node." : nil,
       deliveriesBeforeParking.map { "With a `dlq`, `max_deliveries` is \($0)." },
       parksAtLimit ? "With `max_deliveries`, `dlq` is `true`." : nil,
-      parksExpired ? "With a `dlq`, `dlq_expired` is `true`." : nil,
+      parksExpired ? "With a `dlq` on the channel, `dlq_expired` is `true`." : nil,
       formerReplicas.map { "With one replica, a fault on any of the first \($0) affects that one." },
       functionQueue.text.isEmpty
         ? nil : "A reader that is a function has `{\(functionQueue.text)}`, whatever the channel says.",

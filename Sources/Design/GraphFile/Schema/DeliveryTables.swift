@@ -76,12 +76,14 @@ enum DeliveryTables {
     .init("max_backoff", limit, "The longest wait.", default: "`none`", in: .derived(\Channel.backoff?.limit)),
     .init(
       "max_deliveries", deliveries, "Deliveries before a record is parked or, without a `dlq`, dropped.",
-      default: "`none`; `5` with a `dlq`", in: .derived(\Channel.maxDeliveries)),
+      default: "`none`; `5` with a `dlq`, or for a node with `skip_poison: drop`",
+      in: .derived(\Channel.maxDeliveries)),
     .init(
       "counts", .word(of: DeliveryCount.self), "Which deliveries count toward `max_deliveries`.", default: "`all`",
       details: """
         `all`: any that was received and not acknowledged. `failures`: only reported failures. `crashes`: only \
-        consumer crashes. `calls`: also those that no consumer received.
+        those whose consumer crashes or is silent for the `lease`. `calls`: as `all`, and those that no consumer \
+        received.
         """, in: .stored(\Channel.counts)),
     .init(
       "dlq", deadLetters, "The dead-letter queue: a queue, a topic, or `true` for `NAME.dlq`.", default: "`false`",
@@ -173,7 +175,8 @@ enum DeliveryTables {
       .init(
         "retry", retryLimit,
         "Extra attempts after a timeout, a refusal or a failed attempt, but not after a terminal `fail`.",
-        default: "`0`; a durable node: `forever`", details: "A kind of error that a map leaves out gets none.",
+        default: "`0`; a durable node or a `reliable` call: `forever`",
+        details: "A kind of error that a map leaves out gets none.",
         in: .derived(\RetryPolicy.byKind), .derived(\RetryPolicy.retry)),
       .init(
         "backoff", waits, "The wait before the first extra attempt, or a list of all waits.", default: "`100ms`",
@@ -183,7 +186,7 @@ enum DeliveryTables {
         "factor", .scalar([.number]), "By how much the wait grows each time, from 1 to 1000.", default: "`2`",
         in: .derived(\RetryPolicy.factor.plain)),
       .init(
-        "max_backoff", limit, "The longest wait.", default: "`none`; a durable node: 100 × `backoff`",
+        "max_backoff", limit, "The longest wait.", default: "`none`; a durable node: 100 × a single `backoff`",
         in: .derived(\RetryPolicy.maxBackoff)),
       .init(
         "late", .word(of: LateResult.self), "What a durable node does with a result that comes after the timeout.",

@@ -28,7 +28,7 @@ extension StepTables {
     case .counted: []
     case .beforeOrAfter:
       points.filter { ["before", "during"].contains($0.name) } + [.init("after", .path, "After this step.")]
-    case .instant: [.init("at", .duration, "A moment of virtual time.", default: "once the run is at rest")]
+    case .instant: [.init("at", .duration, "When the operator acts.", default: "once the run is at rest")]
     }
   }
 
@@ -40,7 +40,7 @@ extension StepTables {
         .init("disk", .word("keep", "lose_unsynced", "wipe"), "What becomes of its disk.", default: "`keep`"),
       ]),
     fault(.pause, "A machine freezes, then resumes unaware of it.", [lasting]),
-    fault(.down, "A node refuses all work, and its timers do not fire.", [lasting]),
+    fault(.down, "A node refuses new work, also that of `every` and `cron`.", [lasting]),
     fault(.slow, "Each work unit of a node takes longer, and holds its slot meanwhile.", [lasting, by]),
     fault(.poison, "The first trigger to reach `NODE/STEP` fails there on every attempt."),
     fault(.partition, "No messages between `[A, B]`, or with `A -> B` in one direction.", [lasting]),

@@ -34,8 +34,8 @@ enum Tables {
       .init(
         "max_outage", .duration, "The longest outage, pause or delay that `check` tries.", default: "no limit",
         details: """
-          Some outage outlasts every finite `dedup_window`; this says which ones the design must survive. Scenarios \
-          and the crashes of one second are not limited.
+          Some outage outlasts every finite `dedup_window`; this says which ones the design must survive. Scenarios, \
+          [late requests](rows.md#late-requests) and the crashes of one second are not limited.
           """),
       .init("budgets", .table(budgets), "Limits on coupling metrics."),
       .init(
@@ -56,7 +56,7 @@ enum Tables {
         "start", .nodeName, "The node where the load starts.",
         default: """
           the first client; else the first node that nothing triggers; else, in a file without scenarios, that of an \
-          entry point
+          entry point; else the first node
           """, details: "If it is stated, `check` searches from no other [entry point](graph-file.md#entry-points)."),
       .init(
         "core", .list(.nodeName), "The nodes that the goal needs.",
@@ -70,7 +70,7 @@ enum Tables {
       .init(
         "must_complete", .flag, "Accepted work must finish.", default: "`false`",
         details: """
-          A failure reply counts as `LOST`, unless a fault \
+          A failure reply that leaves no effect counts as `LOST`, unless a fault \
           [outlasts the retries](faults.md#faults-that-outlast-the-retries).
           """),
     ])
@@ -102,20 +102,26 @@ enum Tables {
         details: "In `{charged: refunded}`, the second undoes the first."),
       .init(
         "eventually", .list(.anyName), "Effects that must happen, on every path.",
-        default: "with `must_complete`, every effect and write of core nodes on the main path",
-        details: "Reported as `LOST`, `STUCK` or `PARTIAL`."),
+        default: """
+          with `must_complete`, every effect and write of core nodes on the main path, unless it follows a `stop` or \
+          has an `else`
+          """, details: "Reported as `LOST`, `STUCK` or `PARTIAL`."),
       .init(
         "ordered", .list(.names(.other, .anyName, minimum: 1)), "Channels and nodes whose order per field matters.",
         details: "With `[{orders: customer_id}]`, triggers with the same value stay in order. Reported as `OOO`."),
       .init(
         "exclusive", .list(.list(.anyName, minimum: 2, maximum: .max)),
-        "Groups of names or branches, of which at most one may happen.", default: "the branches of each `choose`",
+        "Groups of names or branches, of which at most one may happen.",
+        default: "the branches of each `choose`, and the answers of an `is` or a `wait` that have steps",
         details: "Reported as `DIVERGE`."),
       RowTables.ends, RowTables.implies, LoadTables.answers, LoadTables.drains,
       .init(
         "rides_out", .mixed(scalar: [.duration], list: nil, map: .names(.other, .duration, minimum: 1)),
         "The longest outage after which accepted work must still get done, without a person.",
-        details: "For all nodes and channels, or by name: `{pay: 1m}`. See [outages](outages.md#riding-out-an-outage).",
+        details: """
+          For all channels and all nodes but clients, or by name: `{pay: 1m}`. See \
+          [outages](outages.md#riding-out-an-outage).
+          """,
         rating: Rating(stricter: "must now ride out", weaker: "no longer has to ride out")),
       .init(
         "never", .list(.scalar([.anomaly, .name(.other)])), "Further anomaly codes, and effects, that must not occur."),
@@ -156,7 +162,7 @@ enum Tables {
     "a waiver",
     [
       .init("rule", .scalar([.rule]), required: true, "The rule."),
-      .init("on", .anyName, "The node, channel or effect.", default: "all"),
+      .init("on", .anyName, "The node, channel, row or effect.", default: "all"),
       .init("because", .reason, required: true, "Why it is acceptable."),
       .init("until", .scalar([.date]), "The last day on which it counts, such as `2027-01-31`.", default: "no expiry"),
     ])

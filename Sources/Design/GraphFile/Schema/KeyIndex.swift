@@ -116,7 +116,7 @@ package enum KeyIndex {
 
       Every key of [a graph file](graph-file.md), by the map that it belongs to. `headway explain takeover` prints \
       one. A `product` or an `engine` [changes the defaults](real-systems.md). The retry keys of a node are the \
-      defaults of all its calls and effects. The keys of a log are in [Replicated logs](logs.md#settings).
+      defaults of its calls and effects. The keys of a log are in [Replicated logs](logs.md#settings).
       """
     return ([head] + sections.filter { !$0.isOfLog }.map(table)).joined(separator: "\n\n") + "\n"
   }

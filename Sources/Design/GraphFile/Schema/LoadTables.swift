@@ -20,11 +20,12 @@ enum LoadTables {
       "max_waiting", .scalar([.count(0...1_000_000), none]), "Requests that may wait for a free slot.",
       default: "`none`", details: "Further ones are refused.", in: .stored(\Node.admission.maxWaiting)),
     .init(
-      "max_wait", DeliveryTables.limit, "A request that has waited this long is refused, unless the node is durable.",
-      default: "`none`",
+      "max_wait", DeliveryTables.limit,
+      "A request that has waited this long is refused, unless a durable node has already stored it.", default: "`none`",
       in: .stored(\Node.admission.maxWait)),
     .init(
-      "rate", .scalar([none, .rate]), "A token bucket that holds one second of tokens.", default: "`none`",
+      "rate", .scalar([none, .rate]), "A token bucket that holds one second of tokens, and at least one.",
+      default: "`none`",
       details: """
         A request over the rate is refused; a record stays in its channel. Requests share one bucket, and each channel \
         has its own.
@@ -38,8 +39,8 @@ enum LoadTables {
     .init(
       "overflow", .word(of: Overflow.self), "What happens to a record beyond `max_waiting`.", default: "`refuse`",
       details: """
-        With `refuse`, the sender retries every second. With `drop_oldest`, the oldest record goes to the `dlq` \
-        (`PARKED`) or is dropped (`LOST`).
+        With `refuse`, a sender that waits retries every second. With `drop_oldest`, the oldest record goes to the \
+        `dlq` (`PARKED`) or is dropped (`LOST`).
         """, in: .stored(\Channel.overflow)),
     jitter(default: "`0%`", in: .derived(\Channel.backoff?.jitter)),
   ]

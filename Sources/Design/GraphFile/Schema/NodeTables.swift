@@ -65,13 +65,14 @@ extension Tables {
         in: .stored(\Node.failureShare)),
       .init(
         "concurrency", .count(many), "Concurrent work units per instance.",
-        default: "`1`; a function: `100`; a durable node: no limit",
+        default: "`1`; a function: `100`; a durable node: no limit", details: "A client has no limit.",
         in: .stored(\Node.concurrency)),
       .init(
         "instances", .count(1...1_000), "Running copies.", default: "`1`",
         details: "Faults hit [one or all](faults.md#instances).", in: .stored(\Node.instances)),
       .init(
-        "max_runtime", .scalar([.word(["none"]), .duration]), "The platform kills work that takes longer.",
+        "max_runtime", .scalar([.word(["none"]), .duration]),
+        "The platform kills work that takes longer, unless the node is durable.",
         default: "`none`; a function: `15m`", in: .stored(\Node.maxRuntime)),
     ] + LoadTables.node
 
@@ -92,7 +93,8 @@ extension Tables {
       in: .stored(\Node.takeover)),
     .init(
       "on_restart", .word(of: RestartResponse.self), "What becomes of the open runs of a durable node after a crash.",
-      default: "`resume`", details: "With `abandon`, they stay in the journal, and nothing resumes them.",
+      default: "`resume`",
+      details: "With `abandon`, they stay in the journal, and nothing resumes them unless they only wait for a signal.",
       in: .stored(\Node.onRestart)),
     .init(
       "resume", .word("wait", "checkpoint"), "Where a durable run resumes when a wait is over.", default: "`wait`",
@@ -132,7 +134,9 @@ extension Tables {
     .init("team", .text, "Who owns the node.", default: "`default`", in: .stored(\Node.team)),
     .init(
       "managed", .flag, "A provider runs it, so `check` tries no crash, pause or outage of it beyond `rides_out`.",
-      default: "`false`", in: .stored(\Node.isManaged)),
+      default: "`false`",
+      details: "`check` still restarts it if it has a row in `memory`, and measures the outage limits.",
+      in: .stored(\Node.isManaged)),
     .init(
       "availability", .percentage, "The share of time that it is up, for the coupling metrics.",
       default: "`99.9%`; an external: `99.5%`", in: .stored(\Node.availability)),

@@ -70,9 +70,7 @@ enum RowTables {
         """, in: .computed { (step: Step) in step.row?.isConditional == true ? "unchanged" : nil }),
     .init(
       "else", .steps, "What runs in place of a write that is refused.",
-      details: """
-        It needs `if`, `from` or `older`. Without `else` the attempt fails, and its caller or queue can retry it.
-        """),
+      details: "It needs `if`, `from` or `older`. Without `else` the attempt fails, and can be retried."),
   ]
 
   static let read: [Table.Key] = [
@@ -86,7 +84,7 @@ enum RowTables {
       in: .computed { (step: Step) in States(step, step.row?.cases.map(\.state)) }),
     .init(
       "lock", .flag, "Locks the row until the commit, as `SELECT … FOR UPDATE` does.", default: "`false`",
-      details: "It needs a `tx`, and in PostgreSQL locks no missing row.",
+      details: "It needs a `tx` or `work: transactional`, and in PostgreSQL locks no missing row.",
       in: .computed { (step: Step) in step.row?.locks == true ? true : nil }),
   ]
 

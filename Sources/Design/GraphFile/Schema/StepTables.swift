@@ -133,11 +133,17 @@ enum StepTables {
     verb(
       .init(
         "fail", .text, "An error, by default terminal.",
-        details: "Unless it is caught, compensations run. A caller does not retry it, but a channel redelivers."),
+        details: """
+          Unless it is caught, compensations run. A caller does not retry it, but a channel redelivers a record that \
+          is not yet acknowledged.
+          """),
       [
         .init(
           "retry", .flag, "With `true`, only this attempt fails, as with an HTTP 500.", default: "`false`",
-          details: "An `on_error` catches it as `failed`, not by its text.",
+          details: """
+            An `on_error` catches it as `failed`, not by its text. In a durable node, only a block with `retry` \
+            repeats that attempt.
+            """,
           in: .computed { (step: Step) -> Bool? in if case .fail(_, true) = step.verb { true } else { nil } })
       ]),
     verb(
@@ -154,7 +160,7 @@ enum StepTables {
     .init("when", .anyName, "The step runs only for events with this name.", in: .derived(\Step.when)),
     .init(
       "recorded", .flag, "Whether a durable node journals the step; of a `choose`, whether the decision is kept.",
-      default: "`true` in a durable node, except in a block with `retry`",
+      default: "`true` in a durable node, except in a block with `retry` or where `resume: checkpoint` repeats it",
       details: """
         A step that is not recorded runs again at every replay, and after each wait. On `do`, `tx`, `parallel` or \
         `each`, it is the default for the steps inside. In a block with `retry`, later attempts skip a recorded step.
@@ -176,8 +182,10 @@ enum StepTables {
   private static let key = Table.Key(
     "key", .anyName, "The field that identifies the request, message or effect.",
     default: "of a message, its channel's",
-    details: "A `write` or `effect` skips a repeat. For other steps, see [keys](graph-file.md#keys).",
-    in: .derived(\Step.verb.key))
+    details: """
+      A `write` or `effect` skips a repeat; in a stream job, a `write` does so only on a declared row. For other \
+      steps, see [keys](graph-file.md#keys).
+      """, in: .derived(\Step.verb.key))
 
   private static let by = Table.Key(
     "by", .anyName, "A field that has its own value in each item or turn.",
@@ -187,8 +195,9 @@ enum StepTables {
   private static let undo = Table.Key(
     "undo", .step, "The compensation, registered before the step runs.",
     details: """
-      After a terminal error, the undos [run in reverse order](graph-file.md#compensation). A durable node retries \
-      each until it succeeds; other nodes try once. A `retry` on the undo or the node changes that.
+      When an error ends the handler, the undos [run in reverse order](graph-file.md#compensation). A durable node \
+      retries each until it succeeds or has a terminal error; other nodes try once. A `retry` on the undo or the node \
+      changes that.
       """)
 
   private static let cancels = Table.Key(
@@ -225,10 +234,11 @@ enum StepTables {
     LoadTables.cache,
     .init("await", .flag, "With `false`, the call is one-way.", default: "`true`", in: .stored(\Call.isAwaited)),
     .init(
-      "reliable", .flag, "A durable-execution engine stores the call, and retries until it completes.",
+      "reliable", .flag, "A durable-execution engine stores the call, and by default retries until it completes.",
       default: "`false`",
       details: """
-        It also runs the callee, which recognises a retry until it crashes. In a durable node this is `late: joins`.
+        It also runs the callee, which recognises a retry until it crashes; an external does so only with \
+        `idempotency: true`. In a durable node that waits for the reply, this is `late: joins`.
         """, in: .stored(\Call.isReliable)),
     undo,
     onError,

@@ -181,7 +181,7 @@ extension Article {
 
   private static let lossAcceptance =
     "To accept it, add to headway.yaml `expect: {tolerate: [{anomaly: LOST, of: NAME, because: REASON}]}`. "
-    + "`allow` takes only the codes of rules."
+    + "`allow` takes only `HW` codes."
 
   /// False for a file whose mistake is its size.
   static func isReadable(_ text: String) -> Bool { text.utf8.count < 4_000 }

@@ -145,7 +145,7 @@ extension GraphReport {
     let all = counted(total, "expectation")
     let untested = unjudgedCount > 0 ? ", \(unjudgedCount) not tested" : ""
     if broken > 0 { return "\(broken) of \(all) broken\(untested)" }
-    if unjudgedCount > 0 { return "\(total - unjudgedCount) of \(all) hold\(untested)" }
+    if unjudgedCount > 0 { return "\(total - unjudgedCount) of \(all) \(total == 1 ? "holds" : "hold")\(untested)" }
     return total == 1 ? "the one expectation holds" : "all \(all) hold"
   }
 }

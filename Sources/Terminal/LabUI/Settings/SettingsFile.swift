@@ -26,7 +26,7 @@ extension Settings {
     }
     if entry.path.count == 2, entry.path[0] == "rules" {
       guard let word = entry.value.word else {
-        return SettingMistake(message: "a rule is \"off\", \"warning\" or \"error\"", place: place)
+        return SettingMistake(message: "a rule is \"off\", \"errors-only\", \"warning\" or \"error\"", place: place)
       }
       take(Grading(code: entry.path[1], word: word, place: key))
       return nil

@@ -103,6 +103,17 @@ import Testing
     #expect(kinds.contains(.key) && !kinds.contains(.undo))
   }
 
+  @Test func `work that nothing can refuse is finished, and not undone`() throws {
+    let design = """
+      nodes:
+        provider: {kind: client, do: [{call: webhooks, key: event_id, retry: 5}]}
+        webhooks: {do: [{reply: received}, {call: accounts, retry: 2}, {effect: receipt, key: event_id}]}
+        accounts: {do: [{write: credits}]}
+      expect: {once: [credits, receipt], all_or_none: [[credits, receipt]]}
+      """
+    #expect(try !#require(offers(for: design).first).contains("undo"))
+  }
+
   @Test func `no timeout lets the work after a wait run without its signal`() throws {
     func proposesTimeout(_ steps: String) throws -> Bool {
       let design = """

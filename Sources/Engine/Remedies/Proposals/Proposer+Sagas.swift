@@ -68,7 +68,8 @@ extension Proposer {
   /// Proposals to give one step an `undo`. For a call, the callee's unused handlers are tried as the undo first.
   private func undos(of id: StepID) -> [Proposal] {
     guard case .call(let call) = graph[id].verb else {
-      return graph[id].effect == nil ? [] : [[inventing(set("undo", opposite(of: id), on: id, .undo), for: [id])]]
+      return graph[id].effect == nil
+        ? [] : [[inventing(set("undo", opposite(of: id), on: id, .undo), at: id, for: [id])]]
     }
     guard let first = effects(of: call.handler).first else { return [] }
     let idle = graph[call.target].handlers.filter { graph[$0].triggers == [.rpc] && index.callers(of: $0).isEmpty }
@@ -80,7 +81,7 @@ extension Proposer {
     }
     // If the caller never abandons the call, its `undo` cannot overtake it, so an unnamed handler can stay as it is.
     guard graph[call.handler].name != nil || graph.canAbandonCall(at: id) else {
-      return [[inventing(set("undo", opposite(of: first), on: id, .undo), for: [first])]]
+      return [[inventing(set("undo", opposite(of: first), on: id, .undo), at: id, for: [first])]]
     }
     return existing + [[newHandler(undoing: id, call)]]
   }
@@ -100,11 +101,11 @@ extension Proposer {
     if taken.isEmpty, !graph.scenarios.isEmpty {
       operations += draft.references(to: node.name, renamedTo: node.name + ".run", after: operations)
     }
-    return inventing(Change(.undo, subject(of: id), operations), for: effects)
+    return inventing(Change(.undo, subject(of: id), operations), at: id, for: effects)
   }
 
   /// Adds what a new compensation claims of these effects, unless the design names one for them.
-  private func inventing(_ undo: Change, for effects: [StepID]) -> Change {
+  private func inventing(_ undo: Change, at step: StepID, for effects: [StepID]) -> Change {
     let invented = effects.filter { compensation(of: $0) == nil }
     guard !invented.isEmpty else { return undo }
     var change = undo.costing(.newPart)
@@ -113,6 +114,10 @@ extension Proposer {
     if !outside.isEmpty {
       change.burden = outside.contains { finality(of: $0) == .notice } ? .lastResort : .newCapability
     }
+    // Where nothing can refuse, the work can be finished. To undo it would take back credits that were paid for.
+    let canRefuse = index.steps(of: graph[step].handler).contains(where: index.canRefuse)
+    let isSagaAsWritten = plansForFailure(graph.node(of: step)) && !draft.changes.contains { $0.kind == .undo }
+    if !canRefuse, !isSagaAsWritten { change.burden = .lastResort }
     return change
   }
 

@@ -219,7 +219,11 @@ enum StepTables {
 
   private static let confirmation = Table.Key(
     "await", .flag, "With `false`, nobody waits for the broker, and a lost message is not sent again.",
-    default: "`true`", details: "That is a producer that buffers, and is not flushed. Not in a `tx`.",
+    default: "`true`",
+    details: """
+      That is a producer that buffers, and is not flushed. A `transactional` handler or an `exactly_once` job still \
+      resends what it commits. Not in a `tx`.
+      """,
     in: .computed { (step: Step) in !step.verb.isUnconfirmed })
 
   private static let join = Table.Key(

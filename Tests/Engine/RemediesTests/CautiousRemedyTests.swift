@@ -24,11 +24,12 @@ import Testing
     #expect(!durable.isEmpty && durable.allSatisfy { $0.contains("on_error: ignore, retry: 0") })
   }
 
-  @Test func `a failover is not switched off by endless retries`() {
+  @Test(arguments: ["", ", {fail: unavailable}"])
+  func `a failover is not switched off by endless retries`(ending: String) {
     let design = """
       nodes:
         donor: {kind: client, do: [{call: gifts, timeout: 30s}]}
-        gifts: {do: [{call: first, timeout: 5s, on_error: [{call: second}]}]}
+        gifts: {do: [{call: first, timeout: 5s, on_error: [{call: second}\(ending)]}]}
         first: {kind: external, do: [{effect: card, key: id}]}
         second: {kind: external, do: [{effect: wallet, key: id}]}
       expect: {exclusive: [[card, wallet]]}

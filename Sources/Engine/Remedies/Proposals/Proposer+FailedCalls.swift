@@ -136,7 +136,10 @@ extension Proposer {
 
   /// True for a call that only an outage or a timeout sends to its `on_error`. Endless retries would switch that off.
   func fallsBackInOutage(_ step: StepID) -> Bool {
-    graph[step].verb.callee != nil && !graph.catchers(of: step).isEmpty && !index.canRefuse(step)
+    guard let callee = graph[step].verb.callee, !graph.catchers(of: step).isEmpty else { return false }
+    return !index.work(of: index.steps(of: callee)).contains { id in
+      if case .fail(_, let isRetryable) = graph[id].verb { !isRetryable } else { false }
+    }
   }
 
   /// Edits that raise each upstream caller's timeout above its callee's, so that all wait for a step of this length.

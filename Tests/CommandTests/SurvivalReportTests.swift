@@ -44,6 +44,22 @@ import Testing
     #expect(try run("run", Self.jobs(), "--fault", String(row.3)).output.hasSuffix("; parked, after web was told ok\n"))
   }
 
+  @Test func `a request with two dead letters needs both redrives`() throws {
+    let design = """
+      channels:
+        mails: {kind: queue, dlq: true, redrive: marketing}
+        parcels: {kind: queue, dlq: true, redrive: warehouse}
+      nodes:
+        web: {kind: client, do: [{send: mails, key: id}, {send: parcels, key: id}]}
+        mailer: {trigger: mails, do: [{effect: email, key: id}]}
+        packer: {trigger: parcels, do: [{effect: parcel, key: id}]}
+      """
+    let faults = ["--fault", "{poison: mailer/email}", "--fault", "{poison: packer/parcel}"]
+    try folder.write("a.yaml", design)
+    let words = try Program.run(["run", "a.yaml"] + faults, in: folder.url).output.replacing(/\s+/, with: " ")
+    #expect(words.contains("team `marketing` must redrive `mails` and team `warehouse` must redrive `parcels`"))
+  }
+
   @Test func `a report asks for no redrive that does harm`() throws {
     let design = Self.jobs("max_deliveries: 1, dlq: true, redrive: ops").replacing("charge, key: id", with: "charge")
       .replacing("pay, key: id}", with: "pay}, {effect: mail}")

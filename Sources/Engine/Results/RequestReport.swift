@@ -22,6 +22,8 @@ public struct RequestReport: Hashable, Codable, Sendable {
   public let missing: [String]
   public let undone: [String]
   public let remaining: [String]
+  /// The same request at each other place where it is parked. Optional, since stored results may lack it.
+  private let alsoParked: [RequestReport]?
 
   package init(_ outcome: RequestOutcome, count: Int = 1, in graph: Graph) {
     let node = outcome.holder.map { graph[graph[$0].node] }
@@ -43,7 +45,16 @@ public struct RequestReport: Hashable, Codable, Sendable {
     missing = outcome.missing.map { graph[$0] }
     undone = outcome.undone.map { graph[$0] }
     remaining = outcome.remaining.map { graph[$0] }
+    let others = outcome.alsoParked.map { place in
+      var other = outcome
+      (other.holder, other.channel, other.alsoParked) = (place.holder, place.channel, [])
+      return RequestReport(other, count: count, in: graph)
+    }
+    alsoParked = others.isEmpty ? nil : others
   }
+
+  /// This report, and one for each other place where the request is parked.
+  public var atEachPlace: [RequestReport] { [self] + (alsoParked ?? []) }
 
   /// True if the work is blocked until an operator fixes or redrives it.
   public var needsPerson: Bool { result == .parked || result == .waiting }

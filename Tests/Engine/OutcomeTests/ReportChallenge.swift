@@ -232,7 +232,7 @@ struct ReportChallenge {
     }
     var redriven = run
     var left = before.requests
-    var channels = asking.compactMap(\.channel)
+    var channels = channelsToRedrive(for: asking)
     // A `redrive` returns all letters at once. Where that exceeds a shared limit, it is repeated while it helps.
     for round in 0... {
       let moment = momentOfRedrive(after: redriven).written
@@ -249,8 +249,12 @@ struct ReportChallenge {
       }
       if isFinished { return }
       left = after.requests
-      channels = left.filter { $0.words.contains("must redrive") }.compactMap(\.channel)
+      channels = channelsToRedrive(for: left)
     }
+  }
+
+  private func channelsToRedrive(for requests: [RequestReport]) -> [String] {
+    requests.flatMap { $0.words.matches(of: /redrive `([^`]+)`/) }.map { String($0.1) }
   }
 
   /// No operator is faster than a circuit breaker. Zero means as soon as the run is at rest.

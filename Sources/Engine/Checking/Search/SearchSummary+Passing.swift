@@ -33,7 +33,8 @@ extension SearchSummary {
         let told = request.needsPerson ? nil : "\(request.told == .ok)"
         let extent = request.result == .partial ? "\(request.remaining)" : nil
         let failure = request.recovery?.failure?.rawValue
-        let key = [request.result.rawValue, request.holder, request.channel, told, extent, failure]
+        let places = request.atEachPlace.flatMap { [$0.holder, $0.channel] }
+        let key = [request.result.rawValue] + places + [told, extent, failure]
         return FoundRun(
           key: key.compactMap(\.self).joined(separator: " "), standing: standing,
           value: Incident(.request(request), because: because, run: reference(to: found)))

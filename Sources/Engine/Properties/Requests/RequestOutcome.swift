@@ -24,6 +24,12 @@ public struct RequestOutcome: Hashable, Sendable {
     public var failure: RequestResult? { hasWorked ? nil : result }
   }
 
+  /// A dead letter, or a paused run if it has no channel.
+  public struct ParkedPlace: Hashable, Sendable {
+    public let holder: HandlerID?
+    public let channel: ChannelID?
+  }
+
   public var result = RequestResult.done
   public var told: Told
   /// Nil for the firing of a timer, and for a record from outside.
@@ -39,6 +45,8 @@ public struct RequestOutcome: Hashable, Sendable {
   public var holder: HandlerID?
   /// The channel that has its record, or had it last.
   public var channel: ChannelID?
+  /// Where else it is parked. It is finished only after the operators have acted at each place.
+  public var alsoParked: [ParkedPlace] = []
   /// The names of effects and rows. All are empty for a request that is done.
   public var missing: [NameID] = []
   public var undone: [NameID] = []

@@ -111,12 +111,21 @@ final class RequestResults {
     request.isDeclined = open.isDeclined
     request.holder = gap?.handler
     request.channel = gap.flatMap(channel)
+    request.alsoParked = Array(parkedPlaces(of: open).dropFirst())
     request.circumstance = gap?.state == .expired ? .expired : gap?.state == .handled ? .fellBack : nil
     request.missing = open.missing.elements
     request.undone = evidence.names(ofEffects: undone)
     request.remaining = evidence.names(ofEffects: standing)
     let expiredRow = gap.flatMap { ExpiryCauses(evidence: evidence).row(behind: $0, under: root.root) }
     return RequestGroup(outcome: request, root: root.root, step: gap?.step ?? root.startedAt, expiredRow: expiredRow)
+  }
+
+  /// One for each action of an operator: a redrive serves all readers of its channel.
+  private func parkedPlaces(of open: OpenWork) -> [RequestOutcome.ParkedPlace] {
+    let places = open.gaps.filter { $0.state == .parked }.map {
+      RequestOutcome.ParkedPlace(holder: $0.handler, channel: channel(holding: $0))
+    }
+    return places.grouped { [$0.channel?.index, $0.channel == nil ? $0.holder?.index : nil] }.map { $0[0] }
   }
 
   /// Nil for a durable run that is still open: its journal has the work.

@@ -101,6 +101,7 @@ extension DesignProfile {
       incidents.compactMap(\.request)
       + (report.limits?.all ?? []).flatMap { [$0.request, $0.deadLetter] }.compactMap(\.self)
     let parked = requests.filter { $0.result == .parked || $0.circumstance == .strayDeadLetter }
+      .flatMap(\.atEachPlace)
     let places = [
       ("redrive", parked.compactMap(\.channel)), ("resume", parked.filter { $0.channel == nil }.compactMap(\.holder)),
       ("unblock", requests.filter { $0.result == .waiting }.compactMap(\.holder)),

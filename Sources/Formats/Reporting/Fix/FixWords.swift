@@ -42,17 +42,12 @@ extension RemedyPrice {
       "an outage of \(clipped($0.place)) hurts sooner: after \($0.length.roundedDown), the work is \($0.request.headline)"
     }
     clauses += tasks.grouped(by: \.request?.result).map { alike in
-      let requests = alike.compactMap(\.request)
+      let requests = alike.compactMap(\.request).flatMap(\.atEachPlace)
       let causes = alike.map(\.generalCause).withoutRepeats.joined(separator: " or ")
       // A request without a holder would repeat the task of the others, for "the work".
       let held = requests.filter { $0.holder != nil }
-      let duties = (held.isEmpty ? requests : held).grouped(by: \.person).map { own in
-        let duty = "\(own[0].person) must "
-        let all = own.map(\.task).withoutRepeats
-        guard all.allSatisfy({ $0.hasPrefix(duty) }) else { return enumerated(all, limit: 3) }
-        return duty + enumerated(all.map { String($0.dropFirst(duty.count)) }, limit: 3)
-      }
-      return "\(causes), work \(requests[0].result.predicate): \(enumerated(duties, limit: 3))"
+      let duties = (held.isEmpty ? requests : held).duties(limit: 3)
+      return "\(causes), work \(requests[0].result.predicate): \(duties)"
     }
     clauses += tolerated.map { "more faults cause \($0.words), which the file tolerates" }
     return clauses

@@ -33,7 +33,9 @@ extension RequestReport {
     case .undone: "\(list(undone)) \(undone.count == 1 ? "is" : "are") compensated"
     case .failed:
       circumstance == .fellBack ? "\(worker) falls back, with \(never ?? "no effect")" : "\(worker) gives up"
-    case .parked, .waiting: task + (retention.map { "; dead letters last \($0.roundedDown)" } ?? "")
+    case .parked, .waiting:
+      atEachPlace.duties(limit: .max)
+        + (atEachPlace.compactMap(\.retention).min().map { "; dead letters last \($0.roundedDown)" } ?? "")
     case .lost: never
     case .partial where !missing.isEmpty && missing.allSatisfy(remaining.contains):
       "\(list(missing)) happened less often than needed"
@@ -104,6 +106,17 @@ extension [RequestReport] {
     guard self[0].circumstance == .expired else { return self[0].headline }
     let owners = map { $0.owner ?? $0.person }.withoutRepeats
     return "\(self[0].headline): the record expires (alert \(abridged(owners)))"
+  }
+
+  /// Their tasks, with each person named once.
+  func duties(limit: Int) -> String {
+    let byPerson = grouped(by: \.person).map { own in
+      let duty = "\(own[0].person) must "
+      let all = own.map(\.task).withoutRepeats
+      guard all.allSatisfy({ $0.hasPrefix(duty) }) else { return Text.enumerated(all, limit: limit) }
+      return duty + Text.enumerated(all.map { String($0.dropFirst(duty.count)) }, limit: limit)
+    }
+    return Text.enumerated(byPerson, limit: limit)
   }
 
   /// The headline of a single request, or the count of each result; nil without requests.

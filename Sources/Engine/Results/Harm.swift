@@ -40,8 +40,15 @@ package struct Harm: Hashable, Codable, Sendable {
   private static func leavesDesign(_ message: Anomaly, in graph: Graph) -> Bool {
     guard let channel = message.site.flatMap({ graph[$0].verb.output }) else { return false }
     return !graph.handlers.contains { handler in
-      !handler.steps.isEmpty
-        && handler.channels.contains { $0 == channel || graph[$0].subscriptions.contains(channel) }
+      handler.channels.contains { $0 == channel || graph[$0].subscriptions.contains(channel) }
+        && (!handler.steps.isEmpty || endsWait(handler, in: graph))
+    }
+  }
+
+  /// Such a handler needs no steps: those after the wait are its work.
+  private static func endsWait(_ handler: Handler, in graph: Graph) -> Bool {
+    graph.steps.contains { step in
+      graph[step.handler].node == handler.node && step.verb.awaitedSignals.contains { graph[$0] == handler.name }
     }
   }
 }

@@ -22,6 +22,7 @@ import Testing
     ("HW106", WorkerDesign(jobs: "kind: queue, max_hold: %", steps: "{call: bank, retry: forever}"), "1h", "forever"),
     ("HW106", WorkerDesign(topic: "product: kafka", worker: "latency: %"), "6m", "4m"),
     ("HW106", WorkerDesign(worker: "work: durable, latency: 1m, ack: %"), "end", "after"),
+    ("HW106", WorkerDesign(jobs: "kind: queue", worker: "latency: 1m, ack: %"), "after", "before"),
     (
       "HW106",
       WorkerDesign(

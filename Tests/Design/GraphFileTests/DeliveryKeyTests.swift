@@ -137,6 +137,11 @@ import Testing
     #expect(decoded.diagnostics.map { "\($0.code) \(decoded.source.text(in: $0.span))" } == [expected])
   }
 
+  @Test(arguments: [("", ["HW031"]), (", serial: order_id", [])])
+  func `a durable node uses max_wait only for starts behind its lock`(lock: String, codes: [String]) {
+    #expect(OneReader(node: "work: durable, max_wait: 1s\(lock)").decoded.diagnostics.map(\.code) == codes)
+  }
+
   @Test(arguments: ["from", "parameters"])
   func `a key of an overlay needs its files`(key: String) {
     let decoded = GraphReader.decode("\(key): template.yaml", file: "reserved.yaml")

@@ -12,8 +12,9 @@ enum LeaseTooShort: Rule {
       A consumer's worst-case time (M8), for a whole `batch` and its `window`, is longer than it may hold a delivery: \
       `max_hold`, or else a queue's `lease`. Topics are checked if they have a `product`, `max_hold` or batches, or a \
       consumer with `ack: end`. Other durable nodes are exempt, because they accept a record at once. So are stream \
-      jobs. A function's `max_runtime`, where it is written, counts as its worst case. With `delays: consumer`, the \
-      `delay` of a message must be shorter than the hold, too. A poll is a batch.
+      jobs, and consumers that acknowledge before the work. A function's `max_runtime`, where it is written, counts as \
+      its worst case. With `delays: consumer`, the `delay` of a message must be shorter than the hold, too. A poll is \
+      a batch.
       """,
     onPlatform: .init(
       what: """
@@ -146,8 +147,9 @@ enum LeaseTooShort: Rule {
   private static func timeHeld(by consumption: Consumption, _ design: Design) -> SimDuration {
     let (node, reader) = (consumption.node, consumption.reader)
     let work = node.statedRuntime ?? design.coupling.slowest.work[consumption.handler.index] ?? .forever
-    if isPlain(consumption) { return consumption.channel.kind == .queue && node.work != .durable ? work : .zero }
-    guard consumption.awaitsOutcome, !node.acknowledgement.isEarly, node.kind != .stream else { return .zero }
+    guard consumption.awaitsOutcome, !node.acknowledgement.isEarly else { return .zero }
+    if isPlain(consumption) { return consumption.channel.kind == .queue ? work : .zero }
+    guard node.kind != .stream else { return .zero }
     // A durable node starts a run for each record.
     let all = work * Int64(node.work == .durable ? 1 : reader.batch)
     return reader.window + min(all, node.maxRuntime ?? .forever)

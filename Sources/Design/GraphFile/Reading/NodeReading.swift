@@ -120,9 +120,9 @@ extension GraphAssembly {
     node.engine = item.system?.name
     node.policy = item.retryPolicy(in: node)
     node.readIntake(item)
-    readAdmission(item, into: &node)
     node.readRecovery(item)
     readLock(item["serial"], into: &node)
+    readAdmission(item, into: &node)
     if node.work == .durable {
       node.journal = item["journal"].flatMap { log($0) } ?? LogSpecification(protocol: .virtualLog)
     }

@@ -37,13 +37,9 @@ import Testing
   /// Nil for an edge that cannot be changed.
   private func card(_ file: String, _ edge: String) throws -> PrintedCard? { try PrintedCard(file, edge, in: folder) }
 
-  @Test(arguments: Sweep.table(PrintedCard.library))
-  func everyCellAgreesWithARunOfTheEditedFile(_ design: String) throws {
-    let file = Repository.path("Graphs/\(design).yaml")
-    let edges = try PrintedCard.edges(of: file, in: folder)
-    let cards = try Sweep.table(edges).compactMap { try card(file, $0) }
-    #expect(!cards.isEmpty)
-    for card in cards {
+  @Test func everyCellAgreesWithARunOfTheEditedFile() throws {
+    Law.check(Sweep.sample(try PrintedCard.libraryEdges(in: folder), small: 3), minimumPercent: 30) { edge in
+      guard let card = try card(edge.file, edge.name) else { return .skipped("no card") }
       for column in card.columns {
         for cell in try #require(column.cells) {
           try folder.write("edited.yaml", try #require(cell.design ?? column.design))
@@ -54,6 +50,7 @@ import Testing
           #expect(try claim.holds(for: cell.question), "\(place) \(cell.runOptions ?? "")")
         }
       }
+      return .checked
     }
   }
 

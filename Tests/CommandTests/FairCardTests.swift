@@ -12,11 +12,7 @@ struct FairCardTests {
   init() throws { folder = try Folder() }
 
   @Test func `if any column passes, the others pass too or say why not`() throws {
-    let edges = try PrintedCard.library.flatMap { design in
-      let file = Repository.path("Graphs/\(design).yaml")
-      return try PrintedCard.edges(of: file, in: folder).map { (file: file, name: $0) }
-    }
-    Law.check(Sweep.sample(edges, small: 2), minimumPercent: 30) { edge in
+    Law.check(Sweep.sample(try PrintedCard.libraryEdges(in: folder), small: 2), minimumPercent: 30) { edge in
       guard let card = try PrintedCard(edge.file, edge.name, in: folder) else { return .skipped("no card") }
       return try expectFairness(of: card) ? .checked : .skipped("no column passes")
     }

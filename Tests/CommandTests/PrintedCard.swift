@@ -1,4 +1,5 @@
 import Foundation
+import LabTesting
 
 /// A decision card, read from the JSON of `compare --edge`.
 struct PrintedCard: Decodable {
@@ -33,7 +34,7 @@ struct PrintedCard: Decodable {
   let columns: [Column]
 
   /// The designs under `Graphs` on whose every edge the laws of the card are tested.
-  static let library = [
+  private static let library = [
     "email-notification/in-request", "email-notification/queue-and-key", "checkout/sync-chain", "checkout/queue-entry",
     "checkout/durable-orchestrator", "inventory-dual-write/outbox", "search-index/outbox-and-version",
     "loyalty-points/by-purchase-id", "bank-transfer/two-calls", "diskless-topic/on-kafka",
@@ -44,6 +45,13 @@ struct PrintedCard: Decodable {
     let run = try Program.run(["compare", file, "--edge", edge, "--format", "json", "--budget", "1h"], in: folder.url)
     if run.status == 2, run.messages.contains(/cannot be (changed|compared): ./) { return nil }
     self = try JSONDecoder().decode(Self.self, from: Data(run.output.utf8))
+  }
+
+  static func libraryEdges(in folder: Folder) throws -> [(file: String, name: String)] {
+    try library.flatMap { design in
+      let file = Repository.path("Graphs/\(design).yaml")
+      return try edges(of: file, in: folder).map { (file: file, name: $0) }
+    }
   }
 
   /// The message about an unknown edge lists the known ones.

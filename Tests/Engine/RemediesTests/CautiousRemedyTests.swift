@@ -1,4 +1,5 @@
 import DesignRules
+import Diagnostics
 import LabEngine
 import ProgressGraph
 import Results
@@ -9,6 +10,12 @@ import Testing
 /// Edits that pass a check, or a part of it, and would make the real system worse.
 @Suite struct CautiousRemedyTests {
   private func offers(for design: String) -> [String] { plan(load(design), mostRuns: 3_000).offers.map(\.text) }
+
+  /// The design after each proposal.
+  private func edits(of kind: RemedyKind, about name: String, in design: String) throws -> [String] {
+    let proposer = Proposer(try #require(Draft(load(design))), about: [name])
+    return proposer.proposals(of: kind).map { String(decoding: proposer.draft.making($0).bytes, as: UTF8.self) }
+  }
 
   @Test(arguments: ["{effect: welcome}", "{choose: {known: [{effect: welcome}], unknown: [{fail: bad_address}]}}"])
   func `a node that becomes durable does not retry an optional call forever`(mail: String) {
@@ -25,7 +32,7 @@ import Testing
   }
 
   @Test(arguments: ["", ", {fail: unavailable}"])
-  func `a failover is not switched off by endless retries`(ending: String) {
+  func `a failover is not switched off by endless retries`(ending: String) throws {
     let design = """
       nodes:
         donor: {kind: client, do: [{call: gifts, timeout: 30s}]}
@@ -34,6 +41,7 @@ import Testing
         second: {kind: external, do: [{effect: wallet, key: id}]}
       expect: {exclusive: [[card, wallet]]}
       """
+    #expect(try edits(of: .durable, about: "gifts", in: design).first?.contains("retry: 0") == true)
     let found = plan(load(design), mostRuns: 3_000)
     #expect(found.verdict == .fail && found.offers.allSatisfy(\.behaviorChanges.isEmpty))
   }
@@ -81,8 +89,11 @@ import Testing
     #expect(!guarded.isEmpty && guarded.allSatisfy { $0.contains("if this write is refused, take back deposit") })
   }
 
-  @Test func `such a guard is no partial remedy`() {
-    let found = plan(load(Self.deposit + "expect: {implies: [{if: deposit, then: {slot: confirmed}}]}"))
+  @Test func `such a guard is no partial remedy`() throws {
+    let guards = Proposer(try #require(Draft(load(Self.deposit))), about: ["clinic"]).conditionalWrites.joined()
+    #expect(!guards.isEmpty && guards.allSatisfy { !$0.isModest || $0.pattern != .conditionalWrite })
+    let found = plan(
+      load(Self.deposit + "expect: {implies: [{if: deposit, then: {slot: confirmed}}]}"), mostRuns: 3_000)
     #expect(found.verdict == .fail && found.offers.flatMap(\.changes).allSatisfy { $0.pattern != .conditionalWrite })
   }
 
@@ -150,6 +161,129 @@ import Testing
       expect: {ends: {job: [done]}}
       """
     #expect(Proposer(try #require(Draft(load(design))), about: ["worker"]).sweeps.isEmpty != isSwept)
+  }
+
+  @Test(arguments: [("key: edit_id", true), ("key: product_id", false)])
+  func `dead letters that give up an order say so`(identity: String, isSaid: Bool) throws {
+    let design = """
+      channels: {edits: {kind: topic, key: product_id}}
+      nodes:
+        web: {kind: client, do: [{publish: edits}]}
+        feed: {trigger: edits, do: [{effect: entry, \(identity)}]}
+      """
+    let fix = try #require(plan(load(design), mostRuns: 3_000).offers.first)
+    #expect(fix.text.contains("dlq: true"))
+    #expect(fix.text.contains("must not overwrite a later one with its product_id") == isSaid)
+    #expect(fix.changes.assumptions.contains { $0.contains("redriven after later ones") } == isSaid)
+  }
+
+  @Test(arguments: [("", true), (", on_error: [{reply: unavailable}]", false)])
+  func `a call becomes a message only if its callee reports no failure`(fallback: String, isProposed: Bool) throws {
+    let design = """
+      nodes:
+        web: {kind: client, do: [{call: shop}]}
+        shop: {do: [{call: pay\(fallback)}]}
+        pay: {do: [{effect: charge}]}
+      """
+    let changes = Proposer(try #require(Draft(load(design))), about: ["shop"]).proposals(of: .queue).joined()
+    #expect(changes.contains { $0.subject == "web -> shop" } == isProposed)
+  }
+
+  @Test func `long waits between deliveries come after short ones`() throws {
+    let design = """
+      channels: {photos: {kind: queue, dlq: true, redrive: desk}}
+      nodes:
+        agency: {kind: client, do: [{send: photos}]}
+        ingest: {trigger: photos, do: [{call: search, key: id}]}
+        search: {do: [{write: entry, key: id}]}
+      expect: {eventually: [entry], rides_out: {search: 2d}}
+      """
+    #expect(try #require(offers(for: design).first).contains("backoff: [10s, 1m, 10m, 4h]"))
+  }
+
+  @Test(arguments: [("dirty", false), ("placed", true)])
+  func `no guard refuses the next change of a row that is marked for a sync`(state: String, isGuarded: Bool) throws {
+    let design = """
+      rows: {contact: {by: contact_id, states: [\(state), done]}}
+      nodes:
+        clerk: {kind: client, do: [{call: crm}]}
+        crm: {do: [{write: contact, to: \(state)}]}
+        job: {trigger: every 5m, do: [{scan: contact, in: [\(state)], do: [{write: contact, to: done}]}]}
+      expect: {ends: {contact: [done]}}
+      """
+    #expect(try edits(of: .transition, about: "crm", in: design).contains { $0.contains("[missing]") } == isGuarded)
+  }
+
+  @Test func `a late write that records an effect succeeds after a sweep`() throws {
+    let design = """
+      rows: {run: {by: run_id, states: [due, sending, sent], initial: due}}
+      nodes:
+        clerk: {kind: client, do: [{call: payroll}]}
+        payroll:
+          do: [{write: run, from: [due], to: sending, else: [{stop: taken}]}, {call: bank}, {write: run, to: sent}]
+        janitor:
+          trigger: every 30m
+          do: [{scan: run, in: [sending], older: 30m, do: [{write: run, from: [sending], to: due, else: []}]}]
+        bank: {kind: external, do: [{effect: salaries}]}
+      expect: {once: [{salaries: run_id}]}
+      """
+    #expect(try edits(of: .transition, about: "payroll", in: design).first?.contains("[sending, due]") == true)
+    #expect(try edits(of: .providerKeys, about: "payroll", in: design).allSatisfy { $0.contains("bank, key: run_id") })
+  }
+
+  @Test(arguments: [("", "retry: 3, key: request_id}"), (", key: mail_id", "{call: cms, retry: 3}")])
+  func `the retry of a client sends an id unless each effect has its own`(key: String, call: String) throws {
+    let design = "nodes: {web: {kind: client, do: [{call: cms}]}, cms: {do: [{effect: mail\(key)}]}}"
+    #expect(try edits(of: .retry, about: "cms", in: design).first?.contains(call) == true)
+  }
+
+  @Test func `a node that becomes durable does not begin its work after the caller has left`() throws {
+    let design = """
+      nodes:
+        till: {kind: client, do: [{call: cards}]}
+        cards: {do: [{call: fraud}, {call: basket}, {write: spent}]}
+        fraud: {do: [{compute: score}]}
+        basket: {do: [{effect: credit}]}
+      """
+    let text = try #require(try edits(of: .durable, about: "cards", in: design).first)
+    #expect(text.contains("{call: fraud, retry: 0}, {call: basket}"))
+  }
+
+  @Test func `a lease covers the wait for a callee with fewer slots`() throws {
+    let design = """
+      channels: {jobs: {kind: queue}}
+      nodes:
+        hook: {kind: client, do: [{send: jobs}]}
+        worker: {trigger: jobs, concurrency: 16, do: [{call: runner, timeout: 20m}]}
+        runner: {concurrency: 4, do: [{compute: build, takes: 150s}]}
+      """
+    #expect(try edits(of: .lease, about: "jobs", in: design).first?.contains("lease: 15m") == true)
+  }
+
+  @Test func `dead letters for a stream join are a last resort`() throws {
+    let design = """
+      rows: {seen: {by: id, in: matcher, expires: 10m}}
+      channels: {visits: {kind: topic, key: id}, sales: {kind: topic, key: id}}
+      nodes:
+        shop: {kind: client, do: [{publish: visits}, {publish: sales}]}
+        matcher:
+          kind: stream
+          handlers: {visits: [{write: seen, to: found}], sales: [{read: seen, found: [{effect: fee}]}]}
+      """
+    let proposals = Proposer(try #require(Draft(load(design))), about: ["visits"]).deadLetters
+    #expect(!proposals.isEmpty && proposals.allSatisfy { $0.contains(where: \.isLastResort) })
+  }
+
+  @Test func `a transaction that has switched its inbox off gets it back`() throws {
+    let design = """
+      nodes:
+        web: {kind: client, do: [{call: registrar, retry: 2}]}
+        registrar: {do: [{tx: [{write: place}, {write: enrolment}], dedup: false}]}
+      expect: {once: [place, enrolment]}
+      """
+    let proposer = Proposer(try #require(Draft(load(design))), about: ["registrar"])
+    let inbox = proposer.draft.making(try #require(proposer.instances(of: .inbox).first))
+    #expect(check(inbox.loaded).verdict(failOn: .error) == .pass)
   }
 
   @Test func `a partition key is not borrowed from another effect`() throws {

@@ -39,9 +39,16 @@ extension GraphIndex {
   /// True if the step can turn the request down, so that the caller and the later steps depend on its outcome.
   func canRefuse(_ step: StepID) -> Bool {
     work(of: [step]).contains { id in
-      if case .fail(_, let isRetryable) = graph[id].verb { return !isRetryable }
       let endsOwnHandler = graph[id].verb.isStop && graph[id].handler == graph[step].handler
-      return endsOwnHandler || !graph[id].verb.arms.isEmpty
+      return graph[id].verb.isTerminalFail || endsOwnHandler || !graph[id].verb.arms.isEmpty
     }
   }
+
+  /// True if these steps, or a handler that they call, can end in an error that is not retried.
+  func canFailTerminally(_ steps: [StepID]) -> Bool { work(of: steps).contains { graph[$0].verb.isTerminalFail } }
+}
+
+extension Verb {
+  var isFail: Bool { if case .fail = self { true } else { false } }
+  fileprivate var isTerminalFail: Bool { if case .fail(_, isRetryable: false) = self { true } else { false } }
 }

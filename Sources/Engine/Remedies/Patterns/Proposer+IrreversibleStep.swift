@@ -44,9 +44,7 @@ extension Proposer {
     let own = finality(of: step)
     guard own == .unknown else { return own > .unknown && own > finality(of: later) }
     // Of two effects that nothing is known about, the written order is the only evidence.
-    // An undo from an earlier edit does not count, since pruning may take it out again.
-    let hasOwnUndo = graph[later].undo != nil && !draft.changes.contains { $0.kind == .undo }
-    let isRefundable = hasOwnUndo && finality(of: later) == .payment
+    let isRefundable = graph[later].undo != nil && hasOnlyWrittenUndos && finality(of: later) == .payment
     return (isRefundable || !index.changesSomething(later)) && index.canRefuse(later)
   }
 

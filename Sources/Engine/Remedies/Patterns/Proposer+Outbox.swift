@@ -207,7 +207,7 @@ extension Proposer {
   private func decidesAnswer(_ step: StepID) -> Bool {
     guard awaitedSteps(among: [step]).isEmpty else { return index.canRefuse(step) }
     return graph[graph[step].handler].triggers.contains(.rpc) && !index[step].isAfterReply
-      && index.work(of: [step]).contains { if case .fail(_, false) = graph[$0].verb { true } else { false } }
+      && index.canFailTerminally([step])
   }
 
   /// An edit of its own, which pruning removes if the new queue's default loses no work.

@@ -43,7 +43,11 @@ extension Proposer {
 
   /// A transaction without messages, whose commit also records the id of its trigger.
   private var inboxes: [Proposal] {
-    transactions.joined().filter { $0.pattern == nil }.map { [$0.named(.inbox)] }
+    let disabled = steps.filter { if case .transaction(_, dedup: false) = graph[$0].verb { true } else { false } }
+    let enabled = disabled.map {
+      Change(.transaction, graph[graph.node(of: $0)].name, [.remove(graph.part($0), "dedup")])
+    }
+    return (enabled + transactions.joined().filter { $0.pattern == nil }).map { [$0.named(.inbox)] }
   }
 
   /// Every start of a workflow carries the request's id, and the engine remembers that id after the run.

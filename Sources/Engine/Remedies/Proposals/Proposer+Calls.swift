@@ -181,7 +181,7 @@ extension Proposer {
     }
     let verbs = handlers.flatMap(index.steps).map { graph[$0].verb }
     let isQuery = !verbs.isEmpty && verbs.allSatisfy { $0.ownEffect == nil && $0.output == nil }
-    let mayRefuse = verbs.contains { if case .fail = $0 { true } else { false } }
+    let mayRefuse = verbs.contains(where: \.isFail)
     let reportsFailure = index.steps(of: wired.callee).contains {
       index[$0].role == .fallback && (graph[$0].verb.isStop || isReply($0))
     }

@@ -34,9 +34,43 @@ extension Proposer {
     let (id, node) = (reading.reader.channel, graph[reading.handler].node)
     let policy = [.block, .drop].contains(reading.node.poisonPolicy) ? ["park"] : []
     let counts = reading.channel.counts == .crashes ? [set("counts", "all", on: id, .deadLetters)] : []
-    let parking = reading.reader.deadLetters == nil ? [set("dlq", "true", on: id, .deadLetters)] : []
+    let parking = reading.reader.deadLetters == nil ? [deadLetterQueue(for: reading)] : []
     return parking + counts + policy.map { set("skip_poison", .string($0), on: node, .deadLetters) }
       + (reading.channel.redrive == nil ? [owner(of: id).named(.deadLetters)] : [])
+  }
+
+  /// A record that blocks its partition keeps the order of its key, and one that is parked gives that up.
+  private func deadLetterQueue(for reading: Consumption) -> Change {
+    let id = reading.reader.channel
+    let parking = set("dlq", "true", on: id, .deadLetters)
+    if isJoin(reading.node) {
+      var change = parking.costing(.lastResort)
+      change.assumption = "`\(clipped(reading.node.name))` still finds the partner of a record that is redriven"
+      return change
+    }
+    guard let key = uncheckedOrder(of: id).map({ clipped(graph[$0]) }) else { return parking }
+    let note = "a redriven record must not overwrite a later one with its \(key)"
+    let comment = Change.Operation.annotate(.channel(graph[id].name), "dlq", heading: "in code", note)
+    var change = Change(.deadLetters, parking.subject, parking.operations + [comment])
+    change.assumption = "a record that is redriven after later ones with its `\(key)` does not overwrite them"
+    return change
+  }
+
+  /// True for a stream job that matches the records of several channels. It goes on past one that is parked.
+  private func isJoin(_ node: Node) -> Bool {
+    node.kind == .stream && node.handlers.flatMap { graph[$0].channels }.withoutRepeats.count > 1
+      && node.handlers.flatMap(index.steps).contains { graph[$0].readsRow }
+  }
+
+  /// The field by which the channel orders several records for a consumer, unless an expectation checks that order.
+  private func uncheckedOrder(of id: ChannelID) -> NameID? {
+    let keys = [graph[id].key].compactMap(\.self) + index.publishers(to: id).compactMap { graph[$0].verb.key }
+    guard !graph.isOnPlatform, index.consumptions(of: id).contains(where: \.blocksOnFailure), let key = keys.first,
+      fields.groupsRequests(key), !graph.expectations.ordered.contains(where: { $0.field == key })
+    else { return nil }
+    // Consumers that deduplicate by the field take one record for each value.
+    let effects = index.work(of: index.consumers(of: id).flatMap(index.steps)).filter { graph[$0].effect != nil }
+    return effects.contains { graph[$0].verb.version == nil && graph[$0].verb.key != key } ? key : nil
   }
 
   func owner(of id: ChannelID) -> Change {
@@ -61,6 +95,19 @@ extension Proposer {
     return workTime(of: reading.handler).map { $0 * Int64(batch) + reading.reader.window }
   }
 
+  /// How long the work takes if all slots of the consumer wait for a callee that has fewer.
+  private func crowdedTime(of reading: Consumption) -> SimDuration {
+    let slots = reading.node.concurrency * reading.node.instances
+    let times = index.steps(of: reading.handler).compactMap { step -> SimDuration? in
+      guard case .call(let call) = graph[step].verb, call.isAwaited, graph[call.target].kind != .external,
+        let work = coupling.slowest.work[call.handler.index]
+      else { return nil }
+      let free = graph[call.target].concurrency * graph[call.target].instances
+      return slots > free ? min(work * Int64((slots + free - 1) / free), call.timeout) : nil
+    }
+    return times.max() ?? .zero
+  }
+
   var leases: [Proposal] {
     // No lease is long enough for a consumer that never answers.
     let broken = run?.nodes(.crashed, .failed) ?? []
@@ -69,7 +116,8 @@ extension Proposer {
       let stated = run == nil && node.statesRuntime || graph.isOnPlatform ? node.maxRuntime : nil
       guard let work = stated ?? attempt(of: reading) ?? node.maxRuntime else { return [] }
       let recommended = graph.isOnPlatform ? channel.productFacts.leasePerRuntime : nil
-      let length = recommended.map { work * $0 + reading.reader.window } ?? work.withMargin
+      let length =
+        recommended.map { work * $0 + reading.reader.window } ?? max(work, crowdedTime(of: reading)).withMargin
       if channel.lease == .forever { return [[set("lease", .duration(max(length, .seconds(60))), on: id, .lease)]] }
       guard !broken.contains(graph[reading.handler].node) else { return [] }
       let lease = length > channel.lease ? [set("lease", .duration(length), on: id, .lease)] : []
@@ -137,18 +185,27 @@ extension Proposer {
     let outage = graph.expectations.ridesOut.map(\.length).reduce(run.outage, max)
     let waits = reading.reader.backoff ?? Backoff([reading.channel.lease], factor: 1)
     let enough = [5, 10, 20, 30, 50, 100].first { $0 > deliveries && waits.total(ofRetries: $0 - 2) >= outage }
-    func wait(for count: Int) -> SimDuration {
-      SimDuration(microseconds: outage.microseconds / Int64(max(1, count - 1))).withMargin
-    }
-    let fewest = [deliveries, 10, 20].first { $0 >= deliveries && wait(for: $0) <= .seconds(600) }
+    let fewest = [deliveries, 10, 20].first { $0 >= deliveries && Self.waits(for: $0, outlasting: outage).count == 1 }
     let count = fewest ?? max(deliveries, 20)
     let backoffs = [count, deliveries].map { count in
-      let backoff = setShared("backoff", [.duration(wait(for: count))], for: reading, .deliveries)
+      let list = Self.waits(for: count, outlasting: outage).map(YamlValue.duration)
+      let backoff = setShared("backoff", .list(list), for: reading, .deliveries)
       return Change(
         .deliveries, backoff.subject, (count > deliveries ? more(count).operations : []) + backoff.operations)
     }
     if let enough, enough <= 20 { return [more(enough)] + backoffs }
     return backoffs + (enough.map { [more($0)] } ?? [])
+  }
+
+  /// A `backoff`, whose last wait repeats. Long waits come after short ones, or one brief error would cost hours.
+  private static func waits(for deliveries: Int, outlasting outage: SimDuration) -> [SimDuration] {
+    func even(_ count: Int) -> SimDuration {
+      SimDuration(microseconds: outage.microseconds / Int64(max(1, count))).withMargin
+    }
+    let short: [SimDuration] = [.seconds(10), .seconds(60), .seconds(600)]
+    guard even(deliveries - 1) > .seconds(600) else { return [even(deliveries - 1)] }
+    let first = short.prefix(max(1, deliveries - 2))
+    return first + [even(deliveries - 1 - first.count)]
   }
 
   /// Sets a consumer setting: on the channel if it has one consumer that does not override it, else on the consumer.

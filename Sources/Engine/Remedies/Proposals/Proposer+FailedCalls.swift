@@ -81,9 +81,11 @@ extension Proposer {
   /// - Parameter owner: the call, or the block that retries it.
   func retry(_ count: YamlValue, of call: StepID, on owner: StepID) -> Change {
     var retry = set("retry", count, on: owner, .retry)
-    guard graph[graph.node(of: call)].kind == .client, let handler = graph[call].verb.callee,
-      refusesRepeat(handler), graph[graph[handler].node].work == .none
-    else { return retry }
+    guard graph[graph.node(of: call)].kind == .client, let handler = graph[call].verb.callee else { return retry }
+    if lacksRequestID(call) {
+      retry = Change(.retry, retry.subject, retry.operations + [.set(graph.part(call), "key", .string(identity))])
+    }
+    guard refusesRepeat(handler), graph[graph[handler].node].work == .none else { return retry }
     let callee = graph[graph[handler].node]
     let replay = set("work", .word(WorkControl.idempotent.rawValue), on: graph[handler].node, .idempotent)
     guard replay.isFeasible(in: graph) else {
@@ -95,11 +97,20 @@ extension Proposer {
     return both
   }
 
+  /// In the model a retry keeps the id of its request. A real client has to send one, if an effect depends on it.
+  private func lacksRequestID(_ call: StepID) -> Bool {
+    guard !graph.isOnPlatform, graph[call].verb.key == nil, graph.mostExecutions(of: call) == 1,
+      let callee = graph[call].verb.callee
+    else { return false }
+    return handlers(below: callee).flatMap(index.steps).contains { step in
+      graph[step].effect != nil && graph[step].row == nil
+        && graph[step].verb.identity.map { graph.itemField($0) != nil } ?? true
+    }
+  }
+
   /// True if the handler fails on a row in the state that it has itself written.
   private func refusesRepeat(_ handler: HandlerID) -> Bool {
-    func fails(_ branch: [StepID]) -> Bool {
-      index.nested(in: branch).contains { if case .fail = graph[$0].verb { true } else { false } }
-    }
+    func fails(_ branch: [StepID]) -> Bool { index.nested(in: branch).contains { graph[$0].verb.isFail } }
     let steps = index.steps(of: handler).map { graph[$0] }
     return steps.filter(\.writesRow).contains { write in
       guard let row = write.row else { return false }
@@ -137,9 +148,7 @@ extension Proposer {
   /// True for a call that only an outage or a timeout sends to its `on_error`. Endless retries would switch that off.
   func fallsBackInOutage(_ step: StepID) -> Bool {
     guard let callee = graph[step].verb.callee, !graph.catchers(of: step).isEmpty else { return false }
-    return !index.work(of: index.steps(of: callee)).contains { id in
-      if case .fail(_, let isRetryable) = graph[id].verb { !isRetryable } else { false }
-    }
+    return !index.canFailTerminally(index.steps(of: callee))
   }
 
   /// Edits that raise each upstream caller's timeout above its callee's, so that all wait for a step of this length.

@@ -29,7 +29,8 @@ extension Proposer {
   /// Those who make many requests. One step may rightly happen once for each of them, as a welcome mail does.
   private static let parties = [
     "user", "customer", "account", "member", "employee", "patient", "tenant", "org", "organization", "company", "team",
-    "merchant", "seller", "store", "device",
+    "merchant", "seller", "store", "device", "driver", "rider", "courier", "guest", "client", "buyer", "vendor",
+    "supplier", "partner", "student", "subscriber", "player", "owner", "donor",
   ]
 
   /// The ids that a new key at these steps can take over, with those under `unique` first. The key of a write can also
@@ -80,7 +81,7 @@ extension Proposer {
     }
     // If two steps of one handler apply the effect, it is meant to happen twice, so key only the given step.
     let steps = same.contains(id) && eachOnce(same.map { graph[$0].handler }).count == same.count ? same : [id]
-    let value = YamlValue.string(neededKey(at: id).map { graph[$0] } ?? field)
+    let value = YamlValue.string((neededKey(at: id) ?? statedField(ofProviderCall: id)).map { graph[$0] } ?? field)
     var operations = steps.map { Change.Operation.set(graph.part($0), "key", value) }
     // The model's items belong to one request, but a real `worker_id` comes again on the next timesheet.
     let item = graph.itemField(neededKey(at: id))
@@ -104,6 +105,13 @@ extension Proposer {
 
   func countingField(at step: StepID) -> NameID? {
     graph[step].verb.ownEffect.flatMap(graph.expectations.countingField)
+  }
+
+  /// The field by which the file counts the effect of the external that this step calls.
+  private func statedField(ofProviderCall step: StepID) -> NameID? {
+    guard let callee = graph[step].verb.callee, graph[graph[callee].node].kind == .external else { return nil }
+    let effects = index.steps(of: callee).compactMap { graph[$0].verb.ownEffect }
+    return graph.expectations.oncePerValue.first { $0.isStated && effects.contains($0.effect) }?.field
   }
 
   /// The field by which the step's work is counted, or else that of the innermost item that it runs for.

@@ -12,7 +12,7 @@ extension Proposer {
       let writes = dependentWrites(of: node).filter { graph[$0].row?.isConditional == false }
       let failing = writes.filter { refusal(of: $0) == nil }.map { graph[$0].handler }
       let retries = coupling.wiring.calls.filter { failing.contains($0.callee) && $0.attempts == 1 }.map {
-        set("retry", "3", on: $0.step, .retry)
+        retry("3", of: $0.step, on: $0.step)
       }
       return [writes.map(condition), writes.map(condition) + retries]
     }
@@ -28,7 +28,7 @@ extension Proposer {
     let retries = coupling.wiring.calls.filter { call in
       call.attempts == 1 && open.contains { graph[$0].handler == call.callee }
     }
-    return [levels, levels + retries.map { set("retry", "3", on: $0.step, .retry) }]
+    return [levels, levels + retries.map { retry("3", of: $0.step, on: $0.step) }]
   }
 
   /// Edits that serialize a node's work (`serial`): one alternative for each field that identifies a row.

@@ -46,6 +46,9 @@ extension Proposer {
       || own.contains { graph[$0].undo != nil || graph[$0].verb.onError != .fail }
   }
 
+  /// False after an edit has added an undo. Only one that the file has shows what the business can take back.
+  var hasOnlyWrittenUndos: Bool { !draft.changes.contains { $0.kind == .undo } }
+
   /// A timeout and retries for a call that has none.
   private func boundedAttempts(at step: StepID) -> [Change] {
     guard case .call(let call) = graph[step].verb, call.isAwaited else { return [] }
@@ -116,7 +119,7 @@ extension Proposer {
     }
     // Where nothing can refuse, the work can be finished. To undo it would take back credits that were paid for.
     let canRefuse = index.steps(of: graph[step].handler).contains(where: index.canRefuse)
-    let isSagaAsWritten = plansForFailure(graph.node(of: step)) && !draft.changes.contains { $0.kind == .undo }
+    let isSagaAsWritten = plansForFailure(graph.node(of: step)) && hasOnlyWrittenUndos
     if !canRefuse, !isSagaAsWritten { change.burden = .lastResort }
     return change
   }

@@ -3,13 +3,14 @@ import DesignRules
 import Documents
 import Primitives
 import ProgressGraph
+import Text
 
 /// Remedies for declared rows: guards on their transitions, and sweeps.
 extension Proposer {
   /// Proposals to give a `from` to the transitions that lack one. A refused write skips the rest of its handler, or
   /// only itself.
   var transitions: [Proposal] {
-    let blind = steps.filter { graph[$0].isTransition && graph[$0].row?.states == nil }
+    let blind = steps.filter { graph[$0].isTransition && graph[$0].row?.states == nil && !isOfDirtyFlag($0) }
     let fallbacks: [YamlValue] = [.list([["stop": "too late"]]), .list([])]
     let spared = blind.compactMap(sparingSuccess)
     // A workflow that gives up at a later step leaves the same row wrong.
@@ -18,6 +19,13 @@ extension Proposer {
       + Sources.allCases.flatMap { sources in
         fallbacks.map { fallback in blind.compactMap { guarding($0, from: sources, else: fallback) } }
       }
+  }
+
+  /// Such a row goes back to its first state with every change, which a guard would refuse. Only its name shows that.
+  private func isOfDirtyFlag(_ write: StepID) -> Bool {
+    guard let row = graph[write].row?.declared.map({ graph.rows[$0] }) else { return false }
+    let marks = ["dirty", "stale", "changed", "modified", "outdated", "unsynced", "out_of_sync", "needs_sync"]
+    return row.values.contains { marks.contains(row.name(of: $0)) }
   }
 
   /// A write in an error branch must not replace a state that another run has reached by going on.
@@ -57,7 +65,7 @@ extension Proposer {
     guard let access = graph[write].row, let position = access.declared else { return nil }
     let row = graph.rows[position]
     let final = graph.expectations.ends.first { $0.row == position }?.states ?? []
-    let known = kind == .known ? knownStates(before: write) : nil
+    let known = kind == .known ? knownStates(before: write).map { $0 + releasedStates(from: $0, at: write) } : nil
     let candidates =
       known
       ?? row.values.filter { state in
@@ -81,7 +89,27 @@ extension Proposer {
     let part = graph.part(write)
     let from = Change.Operation.set(part, "from", .list(sources.map(row.value)))
     let operations = access.otherwise == nil ? [from, .set(part, "else", fallback)] : [from]
-    return warningIfLate(Change(.transition, graph[row.name], operations), guarding: write, by: "from")
+    var change = Change(.transition, graph[row.name], operations)
+    if sources == [.missing], reads.isEmpty, !graph.workflow.unique.contains(access.field) {
+      change.assumption = "a second request with one `\(clipped(graph[access.field]))` is a repeat, and may be dropped"
+    }
+    return warningIfLate(change, guarding: write, by: "from")
+  }
+
+  /// The states to which a sweep releases a claim. A late write that records an effect has to succeed from them too,
+  /// or the effect would run again.
+  private func releasedStates(from claimed: [RowState], at write: StepID) -> [RowState] {
+    let own = index.steps(of: graph[write].handler).filter { index.precedes($0, write) }
+    guard own.contains(where: index.actsOutside), let row = graph[write].row?.declared else { return [] }
+    let free = own.filter { graph[$0].isTransition && graph[$0].row?.declared == row }.flatMap {
+      graph[$0].row?.states ?? []
+    }
+    return free.withoutRepeats.filter { state in
+      !claimed.contains(state)
+        && graph.steps.contains {
+          graph[$0.handler].isVisit && $0.row?.declared == row && $0.row?.change == .set(state)
+        }
+    }
   }
 
   /// A guard cannot stop an effect that comes before it. If an expiry or a cancellation wins the row meanwhile, the

@@ -15,14 +15,8 @@ extension Proposer {
       return control != .transactional || graph[id].handlers.flatMap { graph[$0].steps }.allSatisfy(fitsTransaction)
     }.map { id in
       let own = graph[id].handlers.flatMap(index.steps)
-      // A durable node retries without limit unless a call says otherwise.
-      let caught = own.filter {
-        fallsBackInOutage($0) || graph[$0].verb.callee != nil && graph[$0].verb.onError == .ignore
-      }
-      let limited = caught.filter { control == .durable && graph.policy(of: $0).retry == nil }
-      let settings =
-        [set("work", .word(control.rawValue), on: id, kind)]
-        + limited.filter { graph.retry(of: $0) == .times(0) }.map { set("retry", "0", on: $0, kind) }
+      let limits = control == .durable ? own.filter(mustNotRetryForever).map { set("retry", "0", on: $0, kind) } : []
+      let settings = [set("work", .word(control.rawValue), on: id, kind)] + limits
       var change = Change(kind, graph[id].name, settings.flatMap(\.operations))
       if control == .durable, isGateway(id) { change.burden = .lastResort }
       let unkeyed = own.filter { graph[$0].effect != nil && index.isOutsideEffect($0) && graph[$0].verb.key == nil }
@@ -33,6 +27,22 @@ extension Proposer {
       }
       return [change]
     }
+  }
+
+  /// A durable node retries without limit by default. That would switch off a fallback, or begin the work long after
+  /// its caller has given up.
+  private func mustNotRetryForever(_ step: StepID) -> Bool {
+    guard graph.policy(of: step).retry == nil, graph.retry(of: step) == .times(0) else { return false }
+    guard graph[step].verb.callee != nil else { return false }
+    return fallsBackInOutage(step) || graph[step].verb.onError == .ignore || isOpeningQuery(step)
+  }
+
+  /// True if a caller waits for the step, and nothing has changed up to its end.
+  private func isOpeningQuery(_ step: StepID) -> Bool {
+    let handler = graph[step].handler
+    let begun = index.steps(of: handler).filter { $0 <= step }
+    return graph[handler].triggers == [.rpc] && !index[step].isAfterReply
+      && !begun.contains(where: index.changesSomething)
   }
 
   /// True for a node that passes each request on to one other node, apart from queries. It has no work to resume, so a

@@ -156,6 +156,9 @@ final class Proposer: ChangeSource {
     index.handlers(below: reversedFlow.reached(from: [graph[step].handler.index]), in: flow)
   }
 
+  /// The handler, and all that its calls and messages can run.
+  func handlers(below handler: HandlerID) -> [HandlerID] { index.handlers(below: [handler.index], in: flow) }
+
   func isWrite(_ step: StepID) -> Bool { graph.isStoredWrite(step) }
 }
 

@@ -286,6 +286,21 @@ import Testing
     #expect(check(inbox.loaded).verdict(failOn: .error) == .pass)
   }
 
+  @Test(arguments: [("", false), ("{reply: started}, ", true)])
+  func `retries become endless only after the caller has its answer`(reply: String, isEndless: Bool) {
+    let design = """
+      nodes:
+        app: {kind: client, do: [{call: shop, key: id, timeout: 20s}]}
+        shop: {work: durable, do: [\(reply){write: debit, key: id}, {call: carrier, key: id, retry: 1}]}
+        carrier: {do: [{effect: airtime, key: id}]}
+      expect: {all_or_none: [[debit, airtime]]}
+      """
+    let changes = Draft(load(design)).map { Proposer($0, about: ["shop"]) }.map { proposer in
+      proposer.calls.filter { proposer.graph[$0.to].name == "carrier" }.map { proposer.mayRetryForever($0.step) }
+    }
+    #expect(changes == [isEndless])
+  }
+
   @Test func `a partition key is not borrowed from another effect`() throws {
     let design = """
       channels: {delays: {kind: topic, key: booking_id}}

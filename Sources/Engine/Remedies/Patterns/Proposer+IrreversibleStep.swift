@@ -76,6 +76,6 @@ extension Proposer {
     // If the earlier steps wait too, their unknown outcomes need no undo.
     let pause =
       plansForFailure(node) ? set("exhausted", "pause", on: step, .pause) : set("exhausted", "pause", on: node, .pause)
-    return [pause, set("retry", "forever", on: step, .retry)]
+    return [pause] + (mayRetryForever(step) ? [set("retry", "forever", on: step, .retry)] : [])
   }
 }

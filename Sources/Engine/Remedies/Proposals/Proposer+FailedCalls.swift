@@ -69,7 +69,7 @@ extension Proposer {
       waits.total(ofRetries: $0) * 4 >= run.outage * 5
         && (call.policy.byKind != nil || !made.allowsAnother(after: $0 - 1))
     }
-    if count == nil, fallsBackInOutage(id) { return [] }
+    if count == nil, !mayRetryForever(id) { return [] }
     var retry = retry(count.map(YamlValue.count) ?? "forever", of: id, on: owner)
     if count == nil { retry.burden = .lastResort }
     return [retry] + callersWaiting(run.outage * 2 + (call.timeout.finite ?? .zero), for: id)
@@ -137,12 +137,22 @@ extension Proposer {
   /// No number of retries outlasts every outage, but a durable node can wait.
   private func endlessRetries(of call: StepID) -> Proposal {
     let id = graph.retryOwner(of: call) ?? call
-    guard graph[graph.node(of: id)].work == .durable, graph.retry(of: id) != .forever, !fallsBackInOutage(call) else {
+    guard graph[graph.node(of: id)].work == .durable, graph.retry(of: id) != .forever, mayRetryForever(call) else {
       return []
     }
     var retry = set("retry", "forever", on: id, .retry)
     retry.burden = .lastResort
     return [retry]
+  }
+
+  /// False if endless retries would switch off a fallback, or finish the work after its caller was told that it failed.
+  /// A customer then pays again, and a compensation or a lock waits for the whole outage.
+  func mayRetryForever(_ step: StepID) -> Bool {
+    let hasImpatientCaller = index.callers(of: graph[step].handler).contains { id in
+      guard case .call(let call) = graph[id].verb else { return false }
+      return call.isAwaited && call.timeout != .forever && graph.retry(of: id) != .forever
+    }
+    return !fallsBackInOutage(step) && (index[step].isAfterReply || !hasImpatientCaller)
   }
 
   /// True for a call that only an outage or a timeout sends to its `on_error`. Endless retries would switch that off.

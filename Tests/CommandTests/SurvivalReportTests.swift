@@ -58,6 +58,8 @@ import Testing
     try folder.write("a.yaml", design)
     let words = try Program.run(["run", "a.yaml"] + faults, in: folder.url).output.replacing(/\s+/, with: " ")
     #expect(words.contains("team `marketing` must redrive `mails` and team `warehouse` must redrive `parcels`"))
+    let json = try Program.run(["run", "a.yaml", "--format", "json"] + faults, in: folder.url).output
+    #expect(json.contains(/"alsoParked":\s*\[\s*\{\s*"node": "packer",\s*"owner": "warehouse"/), "\(json)")
   }
 
   @Test func `a report asks for no redrive that does harm`() throws {

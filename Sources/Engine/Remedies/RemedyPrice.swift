@@ -36,7 +36,8 @@ public struct RemedyPrice: Sendable {
     waits = pairs.filter { isMuchLonger($0.new, than: $0.old) }.map(\.new)
     shorterLimits = pairs.filter { isMuchLonger($0.old, than: $0.new) }.map(\.new)
     tasks = new.tasks.filter { task in
-      !old.tasks.contains { $0.request?.result == task.request?.result && $0.request?.holder == task.request?.holder }
+      let known = old.tasks.compactMap(\.request).filter { $0.result == task.request?.result }.flatMap(\.atEachPlace)
+      return task.request?.atEachPlace.contains { !known.map(\.holder).contains($0.holder) } ?? true
     }
     self.tolerated = tolerated
   }

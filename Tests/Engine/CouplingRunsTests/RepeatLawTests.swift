@@ -20,6 +20,11 @@ import Testing
     Law.check(Library.measuredSample, minimumPercent: 90) { try compare(Library.text($0), named: $0) }
   }
 
+  @Test func `a repeated message that only ends a wait is no harm`() throws {
+    let answers = try RepeatAnswers(Library.text("checkout/choreographed-saga.yaml"))
+    #expect(Set(answers.repeats.map(\.effect)) == ["email"])
+  }
+
   @Test func `coupling, the map and check agree about random designs`() {
     Law.check(Sweep.seeds(300, small: [1, 2, 6]), minimumPercent: 60) { seed in
       var plain = RandomGraph(seed: seed)

@@ -220,7 +220,7 @@ import Testing
       nodes:
         clerk: {kind: client, do: [{call: payroll}]}
         payroll:
-          do: [{write: run, from: [due], to: sending, else: [{stop: taken}]}, {call: bank}, {write: run, to: sent}]
+          do: [{write: run, to: sending}, {call: bank}, {write: run, to: sent}]
         janitor:
           trigger: every 30m
           do: [{scan: run, in: [sending], older: 30m, do: [{write: run, from: [sending], to: due, else: []}]}]
@@ -241,7 +241,7 @@ import Testing
     let design = """
       nodes:
         till: {kind: client, do: [{call: cards}]}
-        cards: {do: [{call: fraud}, {call: basket}, {write: spent}]}
+        cards: {do: [{read: card, row: id, missing: [{call: fraud}, {call: basket}, {write: spent}]}]}
         fraud: {do: [{compute: score}]}
         basket: {do: [{effect: credit}]}
       """
@@ -254,10 +254,10 @@ import Testing
       channels: {jobs: {kind: queue}}
       nodes:
         hook: {kind: client, do: [{send: jobs}]}
-        worker: {trigger: jobs, concurrency: 16, do: [{call: runner, timeout: 20m}]}
+        worker: {trigger: jobs, concurrency: 16, do: [{compute: unpack, takes: 9m}, {call: runner, timeout: 20m}]}
         runner: {concurrency: 4, do: [{compute: build, takes: 150s}]}
       """
-    #expect(try edits(of: .lease, about: "jobs", in: design).first?.contains("lease: 15m") == true)
+    #expect(try edits(of: .lease, about: "jobs", in: design).first?.contains("lease: 30m") == true)
   }
 
   @Test func `dead letters for a stream join are a last resort`() throws {
@@ -287,7 +287,7 @@ import Testing
   }
 
   @Test(arguments: [("", false), ("{reply: started}, ", true)])
-  func `retries become endless only after the caller has its answer`(reply: String, isEndless: Bool) {
+  func `retries become endless only after the caller has its answer`(reply: String, isEndless: Bool) throws {
     let design = """
       nodes:
         app: {kind: client, do: [{call: shop, key: id, timeout: 20s}]}
@@ -295,10 +295,9 @@ import Testing
         carrier: {do: [{effect: airtime, key: id}]}
       expect: {all_or_none: [[debit, airtime]]}
       """
-    let changes = Draft(load(design)).map { Proposer($0, about: ["shop"]) }.map { proposer in
-      proposer.calls.filter { proposer.graph[$0.to].name == "carrier" }.map { proposer.mayRetryForever($0.step) }
-    }
-    #expect(changes == [isEndless])
+    let proposer = Proposer(try #require(Draft(load(design))), about: ["shop"])
+    let call = try #require(proposer.graph.step(node: "shop", handler: nil, label: "carrier"))
+    #expect(proposer.mayRetryForever(call) == isEndless)
   }
 
   @Test func `a partition key is not borrowed from another effect`() throws {

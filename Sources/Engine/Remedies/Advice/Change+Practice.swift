@@ -26,7 +26,7 @@ extension Change {
   private static let wordsWithoutCode: [RemedyKind: String] = [
     .counting: "nothing to change: only the expectation was wrong",
     .owner: "an alarm on the dead letters, and someone who redrives them",
-    .lockLease: "an expiry on the lock",
+    .lockLease: "how long the lock lasts",
     .timeouts: "a timeout in the configuration or code of the caller",
   ]
 
@@ -34,6 +34,9 @@ extension Change {
     // These accompany several patterns, and mean the same in each.
     if [.deadLetters, .owner, .deliveries, .counting].contains(kind) { return nil }
     if [.key, .providerKeys].contains(kind), pattern != .namedRun { return keyCode(in: graph) }
+    if kind == .retry, settings(in: graph).contains(where: { $0.key == "key" }) {
+      return "retry with backoff, and send the same key with every attempt"
+    }
     if kind == .reorder { return "do the commit first" }
     if kind == .commitLast { return "do the step before the transaction begins" }
     return pattern?.code ?? kind.needs ?? Self.codeByKind[kind]

@@ -43,9 +43,9 @@ extension Proposer {
   private func deadLetterQueue(for reading: Consumption) -> Change {
     let id = reading.reader.channel
     let parking = set("dlq", "true", on: id, .deadLetters)
-    if isJoin(reading.node) {
+    if let join = index.consumptions(of: id).map(\.node).first(where: isJoin) {
       var change = parking.costing(.lastResort)
-      change.assumption = "`\(clipped(reading.node.name))` still finds the partner of a record that is redriven"
+      change.assumption = "`\(clipped(join.name))` still finds the partner of a record that is redriven"
       return change
     }
     guard let key = uncheckedOrder(of: id).map({ clipped(graph[$0]) }) else { return parking }
@@ -66,10 +66,16 @@ extension Proposer {
   private func uncheckedOrder(of id: ChannelID) -> NameID? {
     let keys = [graph[id].key].compactMap(\.self) + index.publishers(to: id).compactMap { graph[$0].verb.key }
     guard !graph.isOnPlatform, index.consumptions(of: id).contains(where: \.blocksOnFailure), let key = keys.first,
-      fields.groupsRequests(key), !graph.expectations.ordered.contains(where: { $0.field == key })
+      fields.groupsRequests(key)
     else { return nil }
+    let places = [.channel(id)] + index.consumingNodes(of: id).map(Edge.End.node)
+    guard !graph.expectations.ordered.contains(where: { $0.field == key && places.contains($0.place) }) else {
+      return nil
+    }
     // Consumers that deduplicate by the field take one record for each value.
-    let effects = index.work(of: index.consumers(of: id).flatMap(index.steps)).filter { graph[$0].effect != nil }
+    let effects = index.work(of: index.consumers(of: id).flatMap(index.steps)).filter {
+      graph[$0].effect != nil || graph[$0].isTransition && graph[$0].row?.isGuarded == false
+    }
     return effects.contains { graph[$0].verb.version == nil && graph[$0].verb.key != key } ? key : nil
   }
 
@@ -95,17 +101,17 @@ extension Proposer {
     return workTime(of: reading.handler).map { $0 * Int64(batch) + reading.reader.window }
   }
 
-  /// How long the work takes if all slots of the consumer wait for a callee that has fewer.
-  private func crowdedTime(of reading: Consumption) -> SimDuration {
-    let slots = reading.node.concurrency * reading.node.instances
-    let times = index.steps(of: reading.handler).compactMap { step -> SimDuration? in
-      guard case .call(let call) = graph[step].verb, call.isAwaited, graph[call.target].kind != .external,
+  /// How much longer the work takes if all slots of the consumer wait for callees that have fewer.
+  private func queueingTime(of reading: Consumption) -> SimDuration {
+    let slots = (reading.reader.concurrency ?? reading.node.concurrency) * reading.node.instances
+    return index.steps(of: reading.handler).reduce(.zero) { sum, step in
+      guard case .call(let call) = graph[step].verb, call.isAwaited, case let callee = graph[call.target],
+        callee.kind != .external, callee.work != .durable || callee.statesConcurrency,
         let work = coupling.slowest.work[call.handler.index]
-      else { return nil }
-      let free = graph[call.target].concurrency * graph[call.target].instances
-      return slots > free ? min(work * Int64((slots + free - 1) / free), call.timeout) : nil
+      else { return sum }
+      let rounds = (slots - 1) / (callee.concurrency * callee.instances)
+      return sum + min(work * Int64(rounds), call.timeout)
     }
-    return times.max() ?? .zero
   }
 
   var leases: [Proposal] {
@@ -117,7 +123,7 @@ extension Proposer {
       guard let work = stated ?? attempt(of: reading) ?? node.maxRuntime else { return [] }
       let recommended = graph.isOnPlatform ? channel.productFacts.leasePerRuntime : nil
       let length =
-        recommended.map { work * $0 + reading.reader.window } ?? max(work, crowdedTime(of: reading)).withMargin
+        recommended.map { work * $0 + reading.reader.window } ?? (work + queueingTime(of: reading)).withMargin
       if channel.lease == .forever { return [[set("lease", .duration(max(length, .seconds(60))), on: id, .lease)]] }
       guard !broken.contains(graph[reading.handler].node) else { return [] }
       let lease = length > channel.lease ? [set("lease", .duration(length), on: id, .lease)] : []
@@ -187,7 +193,7 @@ extension Proposer {
     let enough = [5, 10, 20, 30, 50, 100].first { $0 > deliveries && waits.total(ofRetries: $0 - 2) >= outage }
     let fewest = [deliveries, 10, 20].first { $0 >= deliveries && Self.waits(for: $0, outlasting: outage).count == 1 }
     let count = fewest ?? max(deliveries, 20)
-    let backoffs = [count, deliveries].map { count in
+    let backoffs = [count, deliveries].filter { Self.waits(for: $0, outlasting: outage).count < $0 }.map { count in
       let list = Self.waits(for: count, outlasting: outage).map(YamlValue.duration)
       let backoff = setShared("backoff", .list(list), for: reading, .deliveries)
       return Change(

@@ -147,12 +147,15 @@ extension Proposer {
 
   /// False if endless retries would switch off a fallback, or finish the work after its caller was told that it failed.
   /// A customer then pays again, and a compensation or a lock waits for the whole outage.
-  func mayRetryForever(_ step: StepID) -> Bool {
-    let hasImpatientCaller = index.callers(of: graph[step].handler).contains { id in
-      guard case .call(let call) = graph[id].verb else { return false }
-      return call.isAwaited && call.timeout != .forever && graph.retry(of: id) != .forever
-    }
-    return !fallsBackInOutage(step) && (index[step].isAfterReply || !hasImpatientCaller)
+  func mayRetryForever(_ step: StepID) -> Bool { !fallsBackInOutage(step) && !hasImpatientCaller(step) }
+
+  /// True if a caller waits for the step, and can give up.
+  func hasImpatientCaller(_ step: StepID) -> Bool {
+    !index[step].isAfterReply
+      && index.callers(of: graph[step].handler).contains { id in
+        guard case .call(let call) = graph[id].verb else { return false }
+        return call.isAwaited && call.timeout != .forever && graph.retry(of: id) != .forever
+      }
   }
 
   /// True for a call that only an outage or a timeout sends to its `on_error`. Endless retries would switch that off.

@@ -92,7 +92,7 @@ extension Proposer {
     if let item {
       change.assumption =
         "the real key joins `\(clipped(graph[item.name]))` with the request's id, and the receiver drops a repeat"
-    } else if let shared = countingField(at: id) {
+    } else if let shared = countingField(at: id) ?? statedField(ofProviderCall: id) {
       change.assumption =
         "requests with one `\(clipped(graph[shared]))` are the same work, and the second may be dropped"
     } else if neededKey(at: id) == nil, let name = index.name(spelled: field), fields.groupsRequests(name) {

@@ -10,7 +10,7 @@ extension Proposer {
   /// Proposals to give a `from` to the transitions that lack one. A refused write skips the rest of its handler, or
   /// only itself.
   var transitions: [Proposal] {
-    let blind = steps.filter { graph[$0].isTransition && graph[$0].row?.states == nil && !isOfDirtyFlag($0) }
+    let blind = steps.filter { graph[$0].isTransition && graph[$0].row?.states == nil && !marksAsChanged($0) }
     let fallbacks: [YamlValue] = [.list([["stop": "too late"]]), .list([])]
     let spared = blind.compactMap(sparingSuccess)
     // A workflow that gives up at a later step leaves the same row wrong.
@@ -21,11 +21,12 @@ extension Proposer {
       }
   }
 
-  /// Such a row goes back to its first state with every change, which a guard would refuse. Only its name shows that.
-  private func isOfDirtyFlag(_ write: StepID) -> Bool {
-    guard let row = graph[write].row?.declared.map({ graph.rows[$0] }) else { return false }
+  /// Such a write comes with every change of its row, and a guard would refuse it. Only the state's name shows that.
+  private func marksAsChanged(_ write: StepID) -> Bool {
+    guard let row = graph[write].row?.declared.map({ graph.rows[$0] }), case .set(let state) = graph[write].row?.change
+    else { return false }
     let marks = ["dirty", "stale", "changed", "modified", "outdated", "unsynced", "out_of_sync", "needs_sync"]
-    return row.values.contains { marks.contains(row.name(of: $0)) }
+    return marks.contains(row.name(of: state))
   }
 
   /// A write in an error branch must not replace a state that another run has reached by going on.
@@ -101,15 +102,13 @@ extension Proposer {
   private func releasedStates(from claimed: [RowState], at write: StepID) -> [RowState] {
     let own = index.steps(of: graph[write].handler).filter { index.precedes($0, write) }
     guard own.contains(where: index.actsOutside), let row = graph[write].row?.declared else { return [] }
-    let free = own.filter { graph[$0].isTransition && graph[$0].row?.declared == row }.flatMap {
-      graph[$0].row?.states ?? []
-    }
-    return free.withoutRepeats.filter { state in
-      !claimed.contains(state)
-        && graph.steps.contains {
-          graph[$0.handler].isVisit && $0.row?.declared == row && $0.row?.change == .set(state)
-        }
-    }
+    return graph.steps.compactMap { step -> RowState? in
+      guard step.row?.declared == row, case .set(let state) = step.row?.change, !claimed.contains(state),
+        let scan = graph.scan(of: step.handler), graph[scan].row?.states?.contains(where: claimed.contains) == true
+      else { return nil }
+      // A sweep that gives the work up ends it, and a late write must not revive it.
+      return claimed.allSatisfy { state < $0 } ? state : nil
+    }.withoutRepeats
   }
 
   /// A guard cannot stop an effect that comes before it. If an expiry or a cancellation wins the row meanwhile, the

@@ -40,9 +40,11 @@ extension Proposer {
   /// True if a caller waits for the step, and nothing has changed up to its end.
   private func isOpeningQuery(_ step: StepID) -> Bool {
     let handler = graph[step].handler
-    let begun = index.steps(of: handler).filter { $0 <= step }
-    return graph[handler].triggers == [.rpc] && !index[step].isAfterReply
-      && !begun.contains(where: index.changesSomething)
+    let earlier = index.steps(of: handler).filter { $0 < step && !graph.nesting(of: step).contains($0) }
+    let hasBegun = (earlier + [step]).contains {
+      index.changesSomething($0) || [.wait, .signal].contains(graph[$0].verb.category)
+    }
+    return hasImpatientCaller(step) && !hasBegun
   }
 
   /// True for a node that passes each request on to one other node, apart from queries. It has no work to resume, so a

@@ -42,7 +42,7 @@ extension RemedyPrice {
       "an outage of \(clipped($0.place)) hurts sooner: after \($0.length.roundedDown), the work is \($0.request.headline)"
     }
     clauses += tasks.grouped(by: \.request?.result).map { alike in
-      let requests = alike.compactMap(\.request).flatMap(\.atEachPlace)
+      let requests = alike.compactMap(\.request).flatMap(\.byTask)
       let causes = alike.map(\.generalCause).withoutRepeats.joined(separator: " or ")
       // A request without a holder would repeat the task of the others, for "the work".
       let held = requests.filter { $0.holder != nil }

@@ -60,6 +60,12 @@ extension JSONWriter {
     words("missing", request.missing)
     words("undone", request.undone)
     words("remaining", request.remaining)
+    if request.atEachPlace.count > 1 {
+      list("alsoParked", Array(request.atEachPlace.dropFirst())) { writer, other in
+        writer.field("node", other.holder)
+        writer.field("owner", other.owner)
+      }
+    }
     guard let recovery = request.recovery else { return }
     field("afterRecovery", recovery.result.rawValue)
     field("recoveryWorks", recovery.hasWorked)

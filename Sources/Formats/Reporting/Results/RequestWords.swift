@@ -34,7 +34,7 @@ extension RequestReport {
     case .failed:
       circumstance == .fellBack ? "\(worker) falls back, with \(never ?? "no effect")" : "\(worker) gives up"
     case .parked, .waiting:
-      atEachPlace.duties(limit: .max)
+      byTask.duties(limit: .max)
         + (atEachPlace.compactMap(\.retention).min().map { "; dead letters last \($0.roundedDown)" } ?? "")
     case .lost: never
     case .partial where !missing.isEmpty && missing.allSatisfy(remaining.contains):
@@ -58,11 +58,15 @@ extension RequestReport {
     if recovery.hasWorked {
       return "\(person) must " + (queue.map { "redrive \($0)" } ?? "resume the work of \(worker)")
     }
-    let attempt = queue.map { "a redrive of \($0)" } ?? "resuming \(worker)"
+    // One recovery has acted at all places, so its result says nothing about one of them.
+    let attempt = enumerated(atEachPlace.map { $0.queue.map { "a redrive of \($0)" } ?? "resuming \($0.worker)" })
     let isHarmful = recovery.breaksExpectation && recovery.result != .parked
     let consequence = isHarmful ? "breaks an expectation" : "leaves it \(recovery.result.rawValue)"
     return "\(person) must repair it by hand, as \(attempt) \(consequence)"
   }
+
+  /// One for each task. After a recovery that has failed, the only one is to repair the whole request.
+  var byTask: [RequestReport] { recovery?.hasWorked == false ? [self] : atEachPlace }
 
   /// True if the run came to rest with work that someone expects, and that nothing will finish.
   var isAbandoned: Bool {

@@ -69,7 +69,7 @@ struct SurvivalText {
     grouped(incidents.filter(\.needsPerson)) { [$0.request?.result.rawValue] }.map { group in
       let requests = group.compactMap(\.request)
       let causes = group.count == 1 ? [group[0].causeWords] : group.map(\.generalCause).withoutRepeats
-      let tasks = requests.flatMap(\.atEachPlace).map(\.task).withoutRepeats
+      let tasks = requests.flatMap(\.byTask).map(\.task).withoutRepeats
       let state = "work \(requests[0].result.predicate)"
       let words = "\(causes.joined(separator: " or ")), \(state): \(tasks.joined(separator: "; "))"
       return Entry(words: words + (group.count == 1 ? group[0].acceptance : ""), run: group[0].run)

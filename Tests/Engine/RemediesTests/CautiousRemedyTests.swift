@@ -300,6 +300,31 @@ import Testing
     #expect(proposer.mayRetryForever(call) == isEndless)
   }
 
+  @Test(arguments: [("key: edit_id", true), ("key: sku, version: version", false)])
+  func `dead letters against an expected order are a last resort`(write: String, isLastResort: Bool) throws {
+    let design = """
+      channels: {prices: {kind: topic, key: sku}}
+      nodes:
+        web: {kind: client, do: [{publish: prices}]}
+        indexer: {trigger: prices, do: [{write: price, \(write)}]}
+      expect: {ordered: [{prices: sku}]}
+      """
+    let proposer = Proposer(try #require(Draft(load(design))), about: ["prices"])
+    let proposal = try #require(proposer.deadLetters.first)
+    #expect(proposal.contains(where: \.isLastResort) == isLastResort)
+  }
+
+  @Test func `a guard on a counter says that the payment before it needs a refund`() throws {
+    let design = """
+      rows: {seats: {by: show_id, range: [0, 1], initial: 1}}
+      nodes:
+        fan: {kind: client, do: [{call: office}]}
+        office: {do: [{effect: charge, key: id}, {write: seats, add: -1}]}
+      """
+    let guarded = try edits(of: .transition, about: "office", in: design)
+    #expect(!guarded.isEmpty && guarded.allSatisfy { $0.contains("if this write is refused, take back charge") })
+  }
+
   @Test func `a partition key is not borrowed from another effect`() throws {
     let design = """
       channels: {delays: {kind: topic, key: booking_id}}

@@ -48,12 +48,12 @@ extension Proposer {
       change.assumption = "`\(clipped(join.name))` still finds the partner of a record that is redriven"
       return change
     }
-    guard let key = uncheckedOrder(of: id).map({ clipped(graph[$0]) }) else { return parking }
+    guard let key = neededOrder(of: id).map({ clipped(graph[$0]) }) else { return parking }
     let note = "a redriven record must not overwrite a later one with its \(key)"
     let comment = Change.Operation.annotate(.channel(graph[id].name), "dlq", heading: "in code", note)
     var change = Change(.deadLetters, parking.subject, parking.operations + [comment])
     change.assumption = "a record that is redriven after later ones with its `\(key)` does not overwrite them"
-    return change
+    return expectedOrder(of: id) == nil ? change : change.costing(.lastResort)
   }
 
   /// True for a stream job that matches the records of several channels. It goes on past one that is parked.
@@ -62,20 +62,22 @@ extension Proposer {
       && node.handlers.flatMap(index.steps).contains { graph[$0].readsRow }
   }
 
-  /// The field by which the channel orders several records for a consumer, unless an expectation checks that order.
-  private func uncheckedOrder(of id: ChannelID) -> NameID? {
-    let keys = [graph[id].key].compactMap(\.self) + index.publishers(to: id).compactMap { graph[$0].verb.key }
-    guard !graph.isOnPlatform, index.consumptions(of: id).contains(where: \.blocksOnFailure), let key = keys.first,
-      fields.groupsRequests(key)
-    else { return nil }
+  /// The field of an `ordered` expectation on the channel or one of its consumers.
+  private func expectedOrder(of id: ChannelID) -> NameID? {
     let places = [.channel(id)] + index.consumingNodes(of: id).map(Edge.End.node)
-    guard !graph.expectations.ordered.contains(where: { $0.field == key && places.contains($0.place) }) else {
-      return nil
-    }
-    // Consumers that deduplicate by the field take one record for each value.
+    return graph.expectations.ordered.first { places.contains($0.place) }?.field
+  }
+
+  /// The field by which a consumer relies on the order of the channel's records.
+  private func neededOrder(of id: ChannelID) -> NameID? {
+    let keys = [graph[id].key].compactMap(\.self) + index.publishers(to: id).compactMap { graph[$0].verb.key }
+    guard !graph.isOnPlatform, index.consumptions(of: id).contains(where: \.blocksOnFailure),
+      let key = expectedOrder(of: id) ?? keys.first, fields.groupsRequests(key)
+    else { return nil }
     let effects = index.work(of: index.consumers(of: id).flatMap(index.steps)).filter {
       graph[$0].effect != nil || graph[$0].isTransition && graph[$0].row?.isGuarded == false
     }
+    // Consumers that deduplicate by the field take one record for each value.
     return effects.contains { graph[$0].verb.version == nil && graph[$0].verb.key != key } ? key : nil
   }
 
@@ -239,7 +241,8 @@ extension Proposer {
           isWrite($0) && graph[$0].verb.version == nil
         }
         let versions = writes.map { set("version", "version", on: $0, .version) }
-        let parking = index.consumptions(of: id).flatMap(deadLetters(for:))
+        let versioned = Proposer(draft.making(versions), about: [])
+        let parking = versioned.index.consumptions(of: id).flatMap(versioned.deadLetters(for:))
         return [delivery, delivery + consumers, delivery + versions + parking]
       }
     }

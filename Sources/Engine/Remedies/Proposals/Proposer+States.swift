@@ -127,8 +127,10 @@ extension Proposer {
     return late
   }
 
-  /// True if the work of another request or of a timer moves the row to another state, and not back to its first.
+  /// True if the work of another request or of a timer moves the row to another state, and not back to its first. Of a
+  /// counter, another request can take the last unit.
   private func hasRival(_ write: StepID) -> Bool {
+    if case .add = graph[write].row?.change { return true }
     guard let access = graph[write].row, let row = access.declared, case .set(let own) = access.change else {
       return false
     }

@@ -59,7 +59,9 @@ import Testing
     let words = try Program.run(["run", "a.yaml"] + faults, in: folder.url).output.replacing(/\s+/, with: " ")
     #expect(words.contains("team `marketing` must redrive `mails` and team `warehouse` must redrive `parcels`"))
     let json = try Program.run(["run", "a.yaml", "--format", "json"] + faults, in: folder.url).output
-    #expect(json.contains(/"alsoParked":\s*\[\s*\{\s*"node": "packer",\s*"owner": "warehouse"/), "\(json)")
+    let graph = try JSONReader.read(Array(json.utf8))["graphs"]?.elements?.first
+    let others = graph?["scenarios"]?.elements?.first?["results"]?.elements?.first?["alsoParked"]?.elements
+    #expect(others?.map { [$0["node"]?.text, $0["owner"]?.text] } == [["packer", "warehouse"]], "\(json)")
   }
 
   @Test func `a report asks for no redrive that does harm`() throws {

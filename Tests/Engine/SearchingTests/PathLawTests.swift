@@ -25,6 +25,8 @@ import Testing
     let deployment = Deployment(try graph(jittered).graph, logs: .ideal)
     var path = GraphRules(deployment).start(GraphRules.Budgets(early: nil))
     var run = Execution(deployment, load: deployment.graph.usualLoad, faults: [], seed: seed)
+    // The explorer has no operator (docs/search.md), and seed 19 parks work without a fault.
+    run.recoveryMode = .never
     let planned = TimerSchedule(deployment.graph, load: deployment.graph.usualLoad).firings.map(\.firing.root)
     while run.simulator.steps < 400, let action = run.advance() {
       // The explorer offers extra firings only at rest (docs/rows.md#rows).
@@ -50,7 +52,7 @@ import Testing
   }
 
   @Test func `of random designs`() {
-    Law.check(Sweep.seeds(100, small: 5), minimumPercent: 100) { seed in
+    Law.check(Sweep.seeds(100, small: [0, 1, 2, 3, 19]), minimumPercent: 100) { seed in
       var design = RandomGraph(seed: seed)
       _ = try follow(design.text(), seed: seed)
       return .checked

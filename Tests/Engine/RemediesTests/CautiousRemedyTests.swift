@@ -92,8 +92,7 @@ import Testing
   @Test func `such a guard is no partial remedy`() throws {
     let guards = Proposer(try #require(Draft(load(Self.deposit))), about: ["clinic"]).conditionalWrites.joined()
     #expect(!guards.isEmpty && guards.allSatisfy { !$0.isModest || $0.pattern != .conditionalWrite })
-    let found = plan(
-      load(Self.deposit + "expect: {implies: [{if: deposit, then: {slot: confirmed}}]}"), mostRuns: 3_000)
+    let found = plan(load(Self.deposit + "expect: {implies: [{if: deposit, then: {slot: confirmed}}]}"))
     #expect(found.verdict == .fail && found.offers.flatMap(\.changes).allSatisfy { $0.pattern != .conditionalWrite })
   }
 
@@ -228,7 +227,8 @@ import Testing
       expect: {once: [{salaries: run_id}]}
       """
     #expect(try edits(of: .transition, about: "payroll", in: design).first?.contains("[sending, due]") == true)
-    #expect(try edits(of: .providerKeys, about: "payroll", in: design).allSatisfy { $0.contains("bank, key: run_id") })
+    let keyed = try edits(of: .providerKeys, about: "payroll", in: design)
+    #expect(!keyed.isEmpty && keyed.allSatisfy { $0.contains("bank, key: run_id") })
   }
 
   @Test(arguments: [("", "retry: 3, key: request_id}"), (", key: mail_id", "{call: cms, retry: 3}")])

@@ -52,7 +52,7 @@ import Testing
   }
 
   @Test func `of random designs`() {
-    Law.check(Sweep.seeds(100, small: [0, 1, 2, 3, 19]), minimumPercent: 100) { seed in
+    Law.check(Sweep.seeds(100, small: [0, 1, 2, 3, 4, 19]), minimumPercent: 100) { seed in
       var design = RandomGraph(seed: seed)
       _ = try follow(design.text(), seed: seed)
       return .checked

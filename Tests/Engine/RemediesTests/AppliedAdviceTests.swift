@@ -65,7 +65,8 @@ import Testing
   }
 
   @Test func `with odd names, the printed faults of an entry show it and its advice removes it`() {
-    Law.check(Sweep.seeds(120, small: [2, 8, 10]) + (Sweep.isComplete ? Array(120..<500) : []), minimumPercent: 10) {
+    Law.check(Sweep.seeds(120, small: [2, 8, 10, 14]) + (Sweep.isComplete ? Array(120..<500) : []), minimumPercent: 10)
+    {
       seed in
       let text = OddNames.design(seed: seed)
       let loaded = load(text)
@@ -74,14 +75,7 @@ import Testing
       options.isTraced = false
       let report = Lab.check(loaded, options) { $0.tried < 2_000 ? .goOn : .stop }
       guard report.search?.violations.isEmpty == false else { return .skipped("nothing is found") }
-      var tested = 0
-      try withKnownIssue("every attempt exceeds `max_runtime`, and the judge takes the parked work as not owed") {
-        tested = try checkEntries(of: loaded, report, text).tested
-      } when: {
-        seed == 14
-      } matching: {
-        $0.comments.contains { $0.rawValue.contains("addedWork `no`: 0 before and 2 after") }
-      }
+      let tested = try checkEntries(of: loaded, report, text).tested
       return tested > 0 ? .checked : .skipped("no advice covers every fault")
     }
   }

@@ -53,7 +53,9 @@ struct CalmRun {
   private(set) var failedRequests: Set<Int> = []
   /// The anomalies that break an expectation.
   private(set) var violations: Set<AnomalyCode> = []
-  /// The subjects of those that are duplicates.
+  /// True if a request has ended in a dead-letter queue, although nothing went wrong.
+  private(set) var hasParkedWork = false
+  /// The subjects of the violations that are duplicates.
   private(set) var duplicates: Set<String> = []
   /// When the last step of a request began.
   private(set) var end = SimInstant.start
@@ -103,6 +105,7 @@ struct CalmRun {
         }
       }
       run.violations = Set(execution.judgement.violations.map(\.cause.code))
+      run.hasParkedWork = execution.judgement.requests.contains { $0.outcome.result == .parked }
       let failures = execution.judgement.violations.map { FailureID($0.cause, in: deployment.graph) }
       run.duplicates = Set(failures.filter { $0.code == .dup }.map(\.subject))
       return run

@@ -54,6 +54,12 @@ import Testing
     }
   }
 
+  @Test(arguments: Sweep.sample(PrintedCard.library, small: 1))
+  func `each library design has an edge with a card`(design: String) throws {
+    let file = Repository.path("Graphs/\(design).yaml")
+    #expect(try PrintedCard.edges(of: file, in: folder).contains { try card(file, $0) != nil })
+  }
+
   @Test func aColumnHasTheEditsThatMakeItSound() throws {
     let queue = try #require(try card("shop.yaml", "shop -> hotel")).columns[1]
     #expect(queue.design?.contains("{send: hotel-book}") == true)

@@ -34,7 +34,7 @@ struct PrintedCard: Decodable {
   let columns: [Column]
 
   /// The designs under `Graphs` on whose every edge the laws of the card are tested.
-  private static let library = [
+  static let library = [
     "email-notification/in-request", "email-notification/queue-and-key", "checkout/sync-chain", "checkout/queue-entry",
     "checkout/durable-orchestrator", "inventory-dual-write/outbox", "search-index/outbox-and-version",
     "loyalty-points/by-purchase-id", "bank-transfer/two-calls", "diskless-topic/on-kafka",

@@ -71,6 +71,23 @@ import Testing
     #expect(report.contains("must repair it by hand") && !report.contains("must redrive"), "\(report)")
   }
 
+  @Test func `a recovery that fails at two places names both teams`() throws {
+    let design = """
+      channels:
+        mails: {kind: queue, max_deliveries: 1, dlq: true, redrive: marketing}
+        parcels: {kind: queue, dlq: true, redrive: warehouse}
+      nodes:
+        web: {kind: client, do: [{send: mails, key: id}, {send: parcels, key: id}]}
+        mailer: {trigger: mails, do: [{effect: email}, {write: sent, key: id}]}
+        packer: {trigger: parcels, do: [{effect: parcel, key: id}]}
+      """
+    try folder.write("a.yaml", design)
+    let faults = ["--fault", "{crash: mailer, before: sent}", "--fault", "{poison: packer/parcel}"]
+    let words = try Program.run(["run", "a.yaml"] + faults, in: folder.url).output.replacing(/\s+/, with: " ")
+    #expect(words.contains("team `marketing` and team `warehouse` must repair it by hand"), "\(words)")
+    #expect(words.contains("a redrive of `mails` together with a redrive of `parcels` breaks"), "\(words)")
+  }
+
   @Test func `the JSON of a run names a loss that no anomaly explains`() throws {
     let design = """
       nodes:

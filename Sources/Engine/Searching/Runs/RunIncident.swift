@@ -12,8 +12,8 @@ package enum RunIncident: Sendable {
 
   /// A search keeps one run for each.
   package enum Key: Hashable, Sendable {
-    /// With the effects that partial work leaves.
-    case request(RequestResult, isToldOK: Bool, HandlerID?, remaining: [NameID], failedRecovery: RequestResult?)
+    /// With the handlers that hold its work, and the effects that partial work leaves.
+    case request(RequestResult, isToldOK: Bool, [HandlerID?], remaining: [NameID], failedRecovery: RequestResult?)
     case anomaly(AnomalyCode, AnomalySubject)
   }
 
@@ -21,7 +21,7 @@ package enum RunIncident: Sendable {
     switch self {
     case .request(let request, _):
       .request(
-        request.result, isToldOK: request.told == .ok, request.holder,
+        request.result, isToldOK: request.told == .ok, [request.holder] + request.alsoParked.map(\.holder),
         remaining: request.result == .partial ? request.remaining : [],
         failedRecovery: request.recovery?.failure)
     case .anomaly(let anomaly): .anomaly(anomaly.code, anomaly.subject)

@@ -59,10 +59,12 @@ extension RequestReport {
       return "\(person) must " + (queue.map { "redrive \($0)" } ?? "resume the work of \(worker)")
     }
     // One recovery has acted at all places, so its result says nothing about one of them.
-    let attempt = enumerated(atEachPlace.map { $0.queue.map { "a redrive of \($0)" } ?? "resuming \($0.worker)" })
+    let actions = atEachPlace.map { $0.queue.map { "a redrive of \($0)" } ?? "resuming \($0.worker)" }
+    let attempt = actions.joined(separator: " together with ")
     let isHarmful = recovery.breaksExpectation && recovery.result != .parked
     let consequence = isHarmful ? "breaks an expectation" : "leaves it \(recovery.result.rawValue)"
-    return "\(person) must repair it by hand, as \(attempt) \(consequence)"
+    return
+      "\(enumerated(atEachPlace.map(\.person).withoutRepeats)) must repair it by hand, as \(attempt) \(consequence)"
   }
 
   /// One for each task. After a recovery that has failed, the only one is to repair the whole request.

@@ -83,6 +83,22 @@ import Testing
     #expect(best.status == 1 && best.output.contains("This edit fixes 1 of 2 problems; open:\n  HW308"))
   }
 
+  @Test func `a partial remedy that ends no whole problem says so`() throws {
+    try folder.write(
+      "meals.yaml",
+      """
+      channels: {tickets: {product: rabbitmq_classic, max_deliveries: 5, dlq: true, redrive: ops}}
+      nodes:
+        diner: {kind: client, do: [{call: orders, key: id, retry: 2}]}
+        orders: {do: [{call: bank, key: id, retry: 1}, {write: order, key: id}, {send: tickets, await: false}]}
+        kitchen: {trigger: tickets, do: [{effect: meal, key: id}]}
+        bank: {kind: external, idempotency: true, do: [{effect: charge, key: id}]}
+      expect: {once: [charge, meal], all_or_none: [[charge, meal]]}
+      """)
+    let output = try run("fix", "meals.yaml").output
+    #expect(output.contains("some failures, but no problem completely; open:"), "\(output)")
+  }
+
   @Test func applyKeepsTheMarkAndTheLineEnds() throws {
     func saved(_ text: String) -> String { "\u{FEFF}" + text.replacing("\n", with: "\r\n") }
     try folder.write("shop.yaml", saved(Self.shop))

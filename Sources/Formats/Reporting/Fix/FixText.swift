@@ -177,12 +177,15 @@ public struct FixText {
       let fixed = max(0, plan.problems.count - plan.remaining.count { !plan.isNew($0) })
       let edits = plan.partial?.fix.words ?? 0
       let these = edits == 1 ? "This edit fixes" : "These \(edits) edits fix"
+      let share =
+        fixed == 0
+        ? "some failures, but no problem completely" : "\(fixed) of \(counted(plan.problems.count, "problem"))"
       let caveat = plan.partial?.isChecked == false ? " (a full check may find more)" : ""
       let rest = plan.remaining.isEmpty ? "\(caveat)." : "; open\(caveat):"
       text.paragraph(
         plan.partial == nil
           ? "None of the \(counted(plan.drafts, "design")) tried has fewer problems than these:"
-          : "\(these) \(fixed) of \(counted(plan.problems.count, "problem"))\(rest)", .warning)
+          : "\(these) \(share)\(rest)", .warning)
       for defect in plan.remaining.prefix(Self.mostDefects) {
         text.paragraph(defect.words + (plan.isNew(defect) ? " (new)" : ""), indent: 2)
       }

@@ -23,6 +23,22 @@ import Testing
     #expect(try keyingLastStep(of: text).contains("# in code: key (joined with the request's id)"))
   }
 
+  @Test(arguments: [(", key: order_id", "    idempotency: true"), ("", "")])
+  func `a provider gets a key for each item from its caller`(key: String, setting: String) throws {
+    let design = """
+      nodes:
+        web: {kind: client, do: [{call: payouts}]}
+        payouts: {work: durable, do: [{reply: ok}, {each: 2, by: line_id, do: [{call: bank\(key)}]}]}
+        bank:
+          kind: external
+          do: [{effect: transfer\(key)}]
+      \(setting)
+      expect: {once: [{transfer: line_id}]}
+      """
+    let fix = try #require(plan(load(design), mostRuns: 3_000).offers.first)
+    #expect(fix.text.contains("{call: bank, key: line_id}"), "\(fix.text)")
+  }
+
   @Test(arguments: [
     ("user_id", "[]", "request_id"), ("order_id", "[checkout_id]", "checkout_id"), ("order_id", "[]", "order_id"),
     ("idempotency_key", "[]", "idempotency_key"),

@@ -13,10 +13,8 @@ extension Change {
       // An external service cannot be edited, except to state that it accepts idempotency keys (a choice of provider).
       // A provider that accepts them can also be stated to keep its decision for a key.
       let describesProvider = kind == .providerKeys || kind == .recorded && node?.acceptsKeys == true
-      // It is the caller that makes a new key for each attempt, wherever the file writes that key.
-      let oldKey = graph.step(operation.part).flatMap { graph[$0].verb.key }
-      let replacesFreshKey = kind == .key && oldKey.map(graph.isFresh) == true
-      guard node?.kind != .external || describesProvider || replacesFreshKey else { return false }
+      let replacesKey = kind == .key && graph.step(operation.part).map(graph.hasWrongKeyOfCaller) == true
+      guard node?.kind != .external || describesProvider || replacesKey else { return false }
       // The client of an imported design stands for callers that no file describes.
       guard !graph.isOnPlatform || node?.kind != .client else { return false }
       guard case .set(let part, let key, let value) = operation else { return true }
@@ -29,6 +27,18 @@ extension Change {
       let amount = if case .list(let elements) = value { elements.last ?? value } else { value }
       return ProductFacts.allows(key, amount.text(isJSON: false), product: product, engine: engine)
     }
+  }
+}
+
+extension Graph {
+  /// It is the caller that makes a new key for each attempt, or one key for all items, wherever the file writes it.
+  fileprivate func hasWrongKeyOfCaller(at step: StepID) -> Bool {
+    guard let key = self[step].verb.key else { return false }
+    guard let field = self[step].verb.ownEffect.flatMap(expectations.countingField), itemField(field) != nil else {
+      return isFresh(key)
+    }
+    // A caller has no id for an item that the provider makes itself.
+    return isFresh(key) || key != field && !nesting(of: step).contains { self[$0].itemField == field }
   }
 }
 

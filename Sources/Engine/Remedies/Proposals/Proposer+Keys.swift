@@ -82,11 +82,18 @@ extension Proposer {
     // If two steps of one handler apply the effect, it is meant to happen twice, so key only the given step.
     let steps = same.contains(id) && eachOnce(same.map { graph[$0].handler }).count == same.count ? same : [id]
     let value = YamlValue.string((neededKey(at: id) ?? statedField(ofProviderCall: id)).map { graph[$0] } ?? field)
-    var operations = steps.map { Change.Operation.set(graph.part($0), "key", value) }
+    // A provider only repeats the key that its callers send.
+    let isProvider = graph[graph.node(of: id)].kind == .external
+    let senders =
+      isProvider ? index.callers(of: graph[id].handler).filter { key != nil && graph[$0].verb.key == key } : []
+    var operations = (steps + senders).map { Change.Operation.set(graph.part($0), "key", value) }
     // The model's items belong to one request, but a real `worker_id` comes again on the next timesheet.
     let item = graph.itemField(neededKey(at: id))
     if item != nil {
-      operations += steps.map { .annotate(graph.part($0), "key", heading: "in code", "joined with the request's id") }
+      let commented = senders.isEmpty ? steps : senders
+      operations += commented.map {
+        .annotate(graph.part($0), "key", heading: "in code", "joined with the request's id")
+      }
     }
     var change = Change(.key, subject(of: steps[0]), operations)
     if let item {
@@ -243,7 +250,9 @@ extension Proposer {
   func acceptingKeys(_ provider: NodeID) -> Change {
     var operations = set("idempotency", "true", on: provider, .providerKeys).operations
     let calls = graph[provider].handlers.flatMap(index.callers)
-    let lacksKey = calls.count == 1 && graph[calls[0]].verb.key == nil && graph.mostExecutions(of: calls[0]) == 1
+    let lacksKey =
+      calls.count == 1 && graph[calls[0]].verb.key == nil
+      && (graph.mostExecutions(of: calls[0]) == 1 || neededKey(at: calls[0]) != nil)
     if lacksKey, !graph[provider].acceptsKeys, !graph.isOnPlatform {
       operations += key(identity, on: calls[0]).operations
     }

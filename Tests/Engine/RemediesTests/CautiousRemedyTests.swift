@@ -173,7 +173,7 @@ import Testing
     let fix = try #require(plan(load(design), mostRuns: 3_000).offers.first)
     #expect(fix.text.contains("dlq: true"))
     #expect(fix.text.contains("must not overwrite a later one with its product_id") == isSaid)
-    #expect(fix.changes.assumptions.contains { $0.contains("redriven after later ones") } == isSaid)
+    #expect(fix.changes.assumptions.contains { $0.contains("out of order") } == isSaid)
   }
 
   @Test(arguments: [("", true), (", on_error: [{reply: unavailable}]", false)])
@@ -237,16 +237,53 @@ import Testing
     #expect(try edits(of: .retry, about: "cms", in: design).first?.contains(call) == true)
   }
 
-  @Test func `a node that becomes durable does not begin its work after the caller has left`() throws {
+  @Test(arguments: [("", ", retry: 3"), (", retry: 3", "")])
+  func `the first query of a new workflow gives up, unless its caller retries`(retry: String, limit: String)
+    throws
+  {
     let design = """
       nodes:
-        till: {kind: client, do: [{call: cards}]}
+        till: {kind: client, do: [{call: cards\(retry)}]}
         cards: {do: [{read: card, row: id, missing: [{call: fraud}, {call: basket}, {write: spent}]}]}
         fraud: {do: [{compute: score}]}
         basket: {do: [{effect: credit}]}
       """
     let text = try #require(try edits(of: .durable, about: "cards", in: design).first)
-    #expect(text.contains("{call: fraud, retry: 0}, {call: basket}"))
+    #expect(text.contains("{call: fraud\(limit)}, {call: basket}"))
+  }
+
+  @Test(arguments: [("30s", true), ("none", false)])
+  func `a node that becomes durable still reaches its undo while a caller waits`(timeout: String, givesUp: Bool) throws
+  {
+    let design = """
+      nodes:
+        app: {kind: client, do: [{call: topup, timeout: \(timeout)}]}
+        topup: {do: [{call: wallet.debit, undo: {call: wallet.refund}}, {call: carrier}, {call: ledger}]}
+        ledger: {do: [{write: entry}]}
+        wallet: {handlers: {debit: [{write: debit}], refund: [{write: refund}]}}
+        carrier: {kind: external, do: [{effect: airtime}]}
+      """
+    let text = try #require(try edits(of: .durable, about: "topup", in: design).first)
+    #expect(text.contains("{call: carrier, retry: 3}") == givesUp && text.contains("undo: {call: wallet.refund}"))
+    // The airtime has no undo, so the work after it has to be finished.
+    #expect(text.contains("{call: ledger}"))
+  }
+
+  @Test func `dead letters for a consumer that retries in place still let it wait out an outage`() throws {
+    let design = """
+      channels: {alarms: {product: kafka, start: earliest}}
+      nodes:
+        sensor: {kind: client, do: [{publish: alarms}]}
+        alerts: {trigger: {alarms: {on_error: retry}}, do: [{call: pager, key: id}]}
+        audit: {trigger: {alarms: {on_error: retry, backoff: 1s}}, do: [{call: archive, key: id}]}
+        pager: {do: [{effect: page, key: id}]}
+        archive: {do: [{write: entry, key: id}]}
+      scenarios:
+        outage: {faults: [{down: pager, at: 0s, for: 1h}, {down: archive, at: 0s, for: 1h}], result: done}
+        poison: {faults: [{poison: alerts/pager}], result: parked}
+      """
+    let edited = try #require(try edits(of: .deadLetters, about: "alarms", in: design).first)
+    #expect(check(load(edited)).scenarios.map(\.passed) == [true, true], "\(edited)")
   }
 
   @Test func `a lease covers the wait for a callee with fewer slots`() throws {
@@ -323,6 +360,70 @@ import Testing
       """
     let guarded = try edits(of: .transition, about: "office", in: design)
     #expect(!guarded.isEmpty && guarded.allSatisfy { $0.contains("if this write is refused, take back charge") })
+  }
+
+  @Test(arguments: [("", true), (", undo: {write: refund}", false)])
+  func `a client whose work can be undone does not send it to a queue`(undo: String, isQueued: Bool) throws {
+    let design = """
+      nodes:
+        app: {kind: client, do: [{call: transfers}]}
+        transfers: {do: [{write: debit\(undo)}, {write: credit}]}
+      """
+    let queued = try edits(of: .queue, about: "transfers", in: design).contains { $0.contains("{send: ") }
+    #expect(queued == isQueued)
+  }
+
+  @Test(arguments: [("card_code", false), ("redemption_id", true)])
+  func `no undo is invented for work that later requests share`(field: String, isUndone: Bool) throws {
+    let design = """
+      nodes:
+        shopper: {kind: client, do: [{call: cards}]}
+        cards: {do: [{call: wallet, key: redemption_id}, {compute: receipt}]}
+        wallet: {do: [{effect: credit, key: \(field)}]}
+      expect: {once: [{credit: \(field)}]}
+      """
+    #expect(try edits(of: .undo, about: "cards", in: design).contains { $0.contains("cancels: credit") } == isUndone)
+  }
+
+  @Test func `an exactly-once job keeps its guarantee, and gets a longer transaction timeout`() throws {
+    let design = """
+      channels: {clicks: {kind: topic, dlq: true, redrive: ops}, counts: {kind: topic, dlq: true, redrive: ops}}
+      nodes:
+        web: {kind: client, do: [{publish: clicks}]}
+        job: {engine: flink, checkpoint: 10s, guarantee: exactly_once, trigger: clicks, do: [{publish: counts}]}
+        board: {trigger: counts, do: [{write: total, key: id}]}
+      max_outage: 2h
+      expect: {eventually: [total]}
+      """
+    let edited = try edits(of: .guarantee, about: "job", in: design)
+    #expect(edited.first?.contains("transaction_timeout: 4h") == true && !edited.joined().contains("at_least_once"))
+    #expect(check(load(design)).search?.violations.isEmpty == false)
+    #expect(check(load(edited.first ?? design)).search?.violations.isEmpty == true)
+  }
+
+  @Test(arguments: [(", key: purchase_id", true), ("", true), (", key: seat_id", false)])
+  func `a guard is a last resort if its loser has paid separately`(key: String, isLastResort: Bool) throws {
+    let design = """
+      rows: {seat: {by: seat_id, states: [free, sold], initial: free}}
+      nodes:
+        fan: {kind: client, do: [{call: office}]}
+        office:
+          do: [{read: seat, is: {sold: [{stop: taken}]}}, {effect: charge\(key)}, {write: seat, to: sold}]
+      """
+    let proposer = Proposer(try #require(Draft(load(design))), about: ["office"])
+    #expect(try #require(proposer.proposals(of: .conditionalWrite).first).hasLastResort == isLastResort)
+  }
+
+  @Test(arguments: [(", undo: {write: refund}", true), ("", false)])
+  func `a journal is worth its price in a partial remedy only for a written saga`(undo: String, isWorthIt: Bool) throws
+  {
+    let design = """
+      nodes:
+        app: {kind: client, do: [{call: transfers}]}
+        transfers: {do: [{write: debit\(undo)}, {effect: credit}]}
+      """
+    let proposer = Proposer(try #require(Draft(load(design))), about: ["transfers"])
+    #expect(proposer.proposals(of: .durable).joined().map(\.isModest) == [isWorthIt])
   }
 
   @Test func `a partition key is not borrowed from another effect`() throws {

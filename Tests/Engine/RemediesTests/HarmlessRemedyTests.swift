@@ -112,6 +112,7 @@ import Testing
       "{read: booking, is: {cancelled: [{fail: too_late}]}}, {write: booking, from: [held], to: cancelled, else: []}",
       true
     ),
+    ("{write: booking, from: [held], to: cancelled, else: [{stop: too_late}]}", true),
     ("{write: booking, from: [held], to: cancelled, else: []}", false),
   ])
   func `a client that retries is not told that its own work failed`(steps: String, refusesRepeat: Bool) throws {

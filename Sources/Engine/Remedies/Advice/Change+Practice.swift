@@ -26,7 +26,7 @@ extension Change {
   private static let wordsWithoutCode: [RemedyKind: String] = [
     .counting: "nothing to change: only the expectation was wrong",
     .owner: "an alarm on the dead letters, and someone who redrives them",
-    .lockLease: "how long the lock lasts",
+    .lockLease: "set the expiry of the lock in the code that takes it",
     .timeouts: "a timeout in the configuration or code of the caller",
   ]
 

@@ -41,9 +41,10 @@ public struct Change: Hashable, Sendable {
   enum Burden: Int, Sendable {
     /// A change to what the team runs already.
     case edit
-    /// A new queue, lock or handler, or code that has to make a whole handler safe to repeat.
+    /// A new queue, lock or handler, code that has to make a whole handler safe to repeat, or a workflow engine for a
+    /// saga that is already written.
     case newPart
-    /// A workflow engine, or a way to take back an effect in another system.
+    /// Any other workflow engine, or a way to take back an effect in another system.
     case newCapability
     /// It passes a check more easily than a review, as `retry: forever` does.
     case lastResort
@@ -102,7 +103,7 @@ public struct Change: Hashable, Sendable {
 
   var isLastResort: Bool { burden == .lastResort }
 
-  /// True if a team can make it with what it runs today, and at most a new queue, lock or handler.
+  /// True if it is worth its price even in a design that still fails.
   var isModest: Bool { [.edit, .newPart].contains(burden) }
 
   /// The edit's cost for ranking fixes: its number of keys. `work: durable` costs extra because it needs a workflow

@@ -128,7 +128,17 @@ extension Proposer {
   /// Replaces a call by a record in a new channel that triggers the callee. Not possible for an external, which reads
   /// none of our queues, or for a caller that needs the result.
   func message(insteadOf wired: WiredCall, _ kind: ChannelKind) -> Change? {
-    needsResult(of: wired) ? nil : rerouting(wired, through: kind, settings: PatternParts.endlessRetention)
+    guard !needsResult(of: wired), !awaitsSaga(wired) else { return nil }
+    return rerouting(wired, through: kind, settings: PatternParts.endlessRetention)
+  }
+
+  /// True if a client waits for work that can be undone. Behind a queue, it would never learn that it was.
+  private func awaitsSaga(_ wired: WiredCall) -> Bool {
+    guard graph[wired.from].kind == .client, case .call(let call) = graph[wired.step].verb, call.isAwaited,
+      call.onError != .ignore
+    else { return false }
+    let awaited = index.steps(of: wired.callee).filter { !index[$0].isAfterReply }
+    return index.work(of: awaited).contains { graph[$0].undo != nil && !index[$0].isAfterReply }
   }
 
   /// The same, even if the caller then goes without a result that it needs.

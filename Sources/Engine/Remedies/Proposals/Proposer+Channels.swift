@@ -3,6 +3,7 @@ import CouplingAnalysis
 import DesignRules
 import Documents
 import GraphFile
+import GraphNodes
 import LabEngine
 import Primitives
 import ProgressGraph
@@ -42,7 +43,8 @@ extension Proposer {
   /// A record that blocks its partition keeps the order of its key, and one that is parked gives that up.
   private func deadLetterQueue(for reading: Consumption) -> Change {
     let id = reading.reader.channel
-    let parking = set("dlq", "true", on: id, .deadLetters)
+    let queue = set("dlq", "true", on: id, .deadLetters)
+    let parking = Change(.deadLetters, queue.subject, queue.operations + index.consumptions(of: id).flatMap(patience))
     if let join = index.consumptions(of: id).map(\.node).first(where: isJoin) {
       var change = parking.costing(.lastResort)
       change.assumption = "`\(clipped(join.name))` still finds the partner of a record that is redriven"
@@ -52,8 +54,19 @@ extension Proposer {
     let note = "a redriven record must not overwrite a later one with its \(key)"
     let comment = Change.Operation.annotate(.channel(graph[id].name), "dlq", heading: "in code", note)
     var change = Change(.deadLetters, parking.subject, parking.operations + [comment])
-    change.assumption = "a record that is redriven after later ones with its `\(key)` does not overwrite them"
+    change.assumption = "the consumers of `\(clipped(graph[id].name))` tolerate records of one `\(key)` out of order"
     return expectedOrder(of: id) == nil ? change : change.costing(.lastResort)
+  }
+
+  /// A consumer with `on_error: retry` is meant to wait out an outage. The default limit of a `dlq` would end that
+  /// within minutes, so it gets about an hour.
+  private func patience(of reading: Consumption) -> [Change.Operation] {
+    let reader = reading.reader
+    guard reader.onError == .retry, reader.maxDeliveries == nil else { return [] }
+    let limit = setShared("max_deliveries", "10", for: reading, .deadLetters).operations
+    guard reader.backoff?.total(ofRetries: 9) ?? .zero < .hours(1) else { return limit }
+    let waits = YamlValue.list(Self.firstWaits.map(YamlValue.duration))
+    return limit + setShared("backoff", waits, for: reading, .deadLetters).operations
   }
 
   /// True for a stream job that matches the records of several channels. It goes on past one that is parked.
@@ -107,12 +120,10 @@ extension Proposer {
   private func queueingTime(of reading: Consumption) -> SimDuration {
     let slots = (reading.reader.concurrency ?? reading.node.concurrency) * reading.node.instances
     return index.steps(of: reading.handler).reduce(.zero) { sum, step in
-      guard case .call(let call) = graph[step].verb, call.isAwaited, case let callee = graph[call.target],
-        callee.kind != .external, callee.work != .durable || callee.statesConcurrency,
-        let work = coupling.slowest.work[call.handler.index]
+      guard case .call(let call) = graph[step].verb, call.isAwaited, graph[call.target].kind != .external,
+        let places = deployment.places(of: call.target), let work = coupling.slowest.work[call.handler.index]
       else { return sum }
-      let rounds = (slots - 1) / (callee.concurrency * callee.instances)
-      return sum + min(work * Int64(rounds), call.timeout)
+      return sum + min(work * Int64((slots - 1) / places), call.timeout)
     }
   }
 
@@ -205,14 +216,15 @@ extension Proposer {
     return backoffs + (enough.map { [more($0)] } ?? [])
   }
 
+  private static let firstWaits: [SimDuration] = [.seconds(10), .seconds(60), .seconds(600)]
+
   /// A `backoff`, whose last wait repeats. Long waits come after short ones, or one brief error would cost hours.
   private static func waits(for deliveries: Int, outlasting outage: SimDuration) -> [SimDuration] {
     func even(_ count: Int) -> SimDuration {
       SimDuration(microseconds: outage.microseconds / Int64(max(1, count))).withMargin
     }
-    let short: [SimDuration] = [.seconds(10), .seconds(60), .seconds(600)]
     guard even(deliveries - 1) > .seconds(600) else { return [even(deliveries - 1)] }
-    let first = short.prefix(max(1, deliveries - 2))
+    let first = firstWaits.prefix(max(1, deliveries - 2))
     return first + [even(deliveries - 1 - first.count)]
   }
 

@@ -75,8 +75,8 @@ extension Proposer {
     return [retry] + callersWaiting(run.outage * 2 + (call.timeout.finite ?? .zero), for: id)
   }
 
-  /// After a lost reply, a callee that refuses repeats would tell the client that its work failed. No expectation
-  /// shows that wrong answer, so the same edit makes the callee give its first answer again.
+  /// After a lost reply, a callee that refuses repeats would tell the client that its work failed, or that it is too
+  /// late. No expectation shows that wrong answer, so the same edit makes the callee give its first answer again.
   ///
   /// - Parameter owner: the call, or the block that retries it.
   func retry(_ count: YamlValue, of call: StepID, on owner: StepID) -> Change {
@@ -90,7 +90,7 @@ extension Proposer {
     let replay = set("work", .word(WorkControl.idempotent.rawValue), on: graph[handler].node, .idempotent)
     guard replay.isFeasible(in: graph) else {
       retry.assumption = "the client can tell when `\(clipped(callee.name))` refuses a retry of work that it has done"
-      return retry
+      return retry.costing(.lastResort)
     }
     var both = Change(.retry, retry.subject, retry.operations + replay.operations)
     both.assumption = "each request has an id, under which `\(clipped(callee.name))` stores its answer for a retry"
@@ -108,21 +108,21 @@ extension Proposer {
     }
   }
 
-  /// True if the handler fails on a row in the state that it has itself written.
+  /// True if the handler fails or stops on a row in the state that it has itself written.
   private func refusesRepeat(_ handler: HandlerID) -> Bool {
-    func fails(_ branch: [StepID]) -> Bool { index.nested(in: branch).contains { graph[$0].verb.isFail } }
+    func refuses(_ branch: [StepID]) -> Bool { index.nested(in: branch).contains { graph[$0].verb.endsHandler } }
     let steps = index.steps(of: handler).map { graph[$0] }
     return steps.filter(\.writesRow).contains { write in
       guard let row = write.row else { return false }
       // A counter, or a write that only tests its row, leaves no state that is known here.
       let written = row.state(after: .missing)
       guard row.change == nil || row.change == .set(written) else { return false }
-      if row.states?.contains(written) == false, row.otherwise.map(fails) ?? true { return true }
+      if row.states?.contains(written) == false, row.otherwise.map(refuses) ?? true { return true }
       return steps.contains { read in
         guard read.readsRow, read.rowName == write.rowName, let row = read.row, !row.branches.isEmpty else {
           return false
         }
-        return fails(row.branches[row.branch(for: written)])
+        return refuses(row.branches[row.branch(for: written)])
       }
     }
   }

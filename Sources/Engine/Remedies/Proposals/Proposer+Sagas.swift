@@ -74,7 +74,7 @@ extension Proposer {
       return graph[id].effect == nil
         ? [] : [[inventing(set("undo", opposite(of: id), on: id, .undo), at: id, for: [id])]]
     }
-    guard let first = effects(of: call.handler).first else { return [] }
+    guard let first = effects(of: call.handler).first, !isSharedWork(id, call) else { return [] }
     let idle = graph[call.target].handlers.filter { graph[$0].triggers == [.rpc] && index.callers(of: $0).isEmpty }
     let existing = idle.compactMap { handler in
       graph[handler].name.map {
@@ -87,6 +87,15 @@ extension Proposer {
       return [[inventing(set("undo", opposite(of: first), on: id, .undo), at: id, for: [first])]]
     }
     return existing + [[newHandler(undoing: id, call)]]
+  }
+
+  /// True if the call has an effect that happens once for a field which several requests share, such as a gift card.
+  /// Its key would outlast an undo, and so refuse every later request.
+  private func isSharedWork(_ id: StepID, _ call: Call) -> Bool {
+    guard let key = graph[id].verb.identity else { return false }
+    return effects(of: call.handler).compactMap(countingField).contains {
+      $0 != key && graph.itemField($0) == nil && !graph.workflow.unique.contains($0)
+    }
   }
 
   private func newHandler(undoing id: StepID, _ call: Call) -> Change {

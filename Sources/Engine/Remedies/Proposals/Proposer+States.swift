@@ -119,12 +119,20 @@ extension Proposer {
     let effects = index.steps(of: graph[write].handler).filter { step in
       index.precedes(step, write) && !graph.nesting(of: write).contains(step) && index.actsOutside(step)
     }
-    guard !effects.isEmpty, hasRival(write) else { return change }
+    guard !effects.isEmpty, hasRival(write) || effects.contains(where: { paysAlone($0, for: write) }) else {
+      return change
+    }
     let note = "if this write is refused, take back \(labels(of: effects).filter { $0 != "`" })"
     let operations = change.operations + [.annotate(graph.part(write), key, heading: "in code", note)]
     var late = Change(change.kind, change.subject, operations).named(change.pattern).costing(.lastResort)
     late.assumption = "\(labels(of: effects)) is taken back if the write is refused"
     return late
+  }
+
+  /// True for a payment that is not keyed by the field of the row. Two buyers of one seat then both pay.
+  private func paysAlone(_ step: StepID, for write: StepID) -> Bool {
+    guard let field = graph[write].row?.field, !graph.workflow.unique.contains(field) else { return false }
+    return finality(of: step) == .payment && !index.work(of: [step]).contains { graph[$0].verb.identity == field }
   }
 
   /// True if the work of another request or of a timer moves the row to another state, and not back to its first. Of a

@@ -15,9 +15,13 @@ extension Proposer {
       return control != .transactional || graph[id].handlers.flatMap { graph[$0].steps }.allSatisfy(fitsTransaction)
     }.map { id in
       let own = graph[id].handlers.flatMap(index.steps)
-      let limits = control == .durable ? own.filter(mustNotRetryForever).map { set("retry", "0", on: $0, kind) } : []
+      let limits = control == .durable ? own.compactMap(retryLimit) : []
       let settings = [set("work", .word(control.rawValue), on: id, kind)] + limits
       var change = Change(kind, graph[id].name, settings.flatMap(\.operations))
+      // A saga that is written without a journal needs one, whatever else is wrong with it.
+      if control == .durable, hasOnlyWrittenUndos, own.contains(where: { graph[$0].undo != nil }) {
+        change.burden = .newPart
+      }
       if control == .durable, isGateway(id) { change.burden = .lastResort }
       let unkeyed = own.filter { graph[$0].effect != nil && index.isOutsideEffect($0) && graph[$0].verb.key == nil }
       if control == .idempotent, !unkeyed.isEmpty {
@@ -29,22 +33,30 @@ extension Proposer {
     }
   }
 
-  /// A durable node retries without limit by default. That would switch off a fallback, or begin the work long after
-  /// its caller has given up.
-  private func mustNotRetryForever(_ step: StepID) -> Bool {
-    guard graph.policy(of: step).retry == nil, graph.retry(of: step) == .times(0) else { return false }
-    guard graph[step].verb.callee != nil else { return false }
-    return fallsBackInOutage(step) || graph[step].verb.onError == .ignore || isOpeningQuery(step)
+  /// A durable node retries without limit by default. That would switch off a fallback, or do the work long after its
+  /// caller has given up.
+  private func retryLimit(at step: StepID) -> Change? {
+    guard graph.policy(of: step).retry == nil, graph.retry(of: step) == .times(0), graph[step].verb.callee != nil else {
+      return nil
+    }
+    if fallsBackInOutage(step) || graph[step].verb.onError == .ignore { return set("retry", "0", on: step, .durable) }
+    return hasImpatientCaller(step) && mayEndInError(step) ? set("retry", "3", on: step, .durable) : nil
   }
 
-  /// True if a caller waits for the step, and nothing has changed up to its end.
-  private func isOpeningQuery(_ step: StepID) -> Bool {
-    let handler = graph[step].handler
-    let earlier = index.steps(of: handler).filter { $0 < step && !graph.nesting(of: step).contains($0) }
-    let hasBegun = (earlier + [step]).contains {
-      index.changesSomething($0) || [.wait, .signal].contains(graph[$0].verb.category)
+  /// True if an error at the step is better than a late success: nothing has changed yet, or all earlier changes have
+  /// an `undo`.
+  private func mayEndInError(_ step: StepID) -> Bool {
+    func changes(_ id: StepID) -> Bool {
+      index.changesSomething(id) || [.wait, .signal].contains(graph[id].verb.category)
     }
-    return hasImpatientCaller(step) && !hasBegun
+    let handler = graph[step].handler
+    let begun = index.steps(of: handler).filter {
+      $0 < step && !graph.nesting(of: step).contains($0) && !graph.isCompensation($0) && changes($0)
+    }
+    guard !graph.isCompensation(step), begun.allSatisfy({ graph[$0].undo != nil }) else { return false }
+    if !begun.isEmpty || graph[step].undo != nil { return true }
+    // A failed run stays failed, so the retries of a caller would no longer start the work again.
+    return !changes(step) && index.callers(of: handler).allSatisfy { graph.retry(of: $0) == .times(0) }
   }
 
   /// True for a node that passes each request on to one other node, apart from queries. It has no work to resume, so a
@@ -165,13 +177,22 @@ extension Proposer {
     return [set("trigger", words.count == 1 ? words[0] : .list(words), on: node, .durableTimer)]
   }
 
+  /// An exactly-once job keeps its guarantee: `at_least_once` would hand repeats to every consumer.
   var guarantees: [Proposal] {
-    nodes.filter { graph[$0].kind == .stream }.flatMap { id in
-      [
-        [set("transaction_timeout", run.map { .duration($0.outage.withMargin) } ?? "none", on: id, .guarantee)],
-        [set("guarantee", "exactly_once", on: id, .guarantee)],
-        [set("guarantee", "at_least_once", on: id, .guarantee)],
-      ]
+    nodes.filter { graph[$0].kind == .stream }.flatMap { id -> [Proposal] in
+      guard graph[id].guarantee == .exactlyOnce else {
+        return ["exactly_once", "at_least_once"].map { [set("guarantee", $0, on: id, .guarantee)] }
+      }
+      func timeout(_ value: YamlValue) -> Change {
+        var change = set("transaction_timeout", value, on: id, .guarantee)
+        change.assumption = "the broker lets a transaction stay open that long"
+        return change
+      }
+      // Without `max_outage`, the search tries an outage that outlasts any timeout.
+      guard let length = graph.maxOutage?.withMargin, length > graph[id].transactionTimeout ?? .forever else {
+        return [[timeout("none")]]
+      }
+      return [[timeout(.duration(length))], [timeout("none").costing(.lastResort)]]
     }
   }
 }

@@ -1,6 +1,7 @@
 import CouplingAnalysis
 import DesignRules
 import Documents
+import GraphNodes
 import LabEngine
 import Primitives
 import ProgressGraph
@@ -14,6 +15,7 @@ final class Proposer: ChangeSource {
   let index: GraphIndex
   /// The design's coupling analysis. Lazy, because it takes quadratic time and most remedies do not need it.
   lazy var coupling = RuleMetrics(graph)
+  lazy var deployment = Deployment(graph, logs: .ideal)
   lazy var itemScopes = ItemScopes(index)
   lazy var fields = RequestFields(index)
   private lazy var flow = index.flow()

@@ -111,6 +111,6 @@ extension CalmRun {
     let isUndo = graph.expectations.compensatedBy.contains { graph[$0.undoneBy] == first.name }
     if isUndo || graph.isCompensation(first.step) { return !failedRequests.isEmpty }
     if case .write(let name, _, _) = graph[first.step].verb, design.name(spelled: graph[name]) == nil { return true }
-    return hasParkedWork || !violations.subtracting([.dup]).isEmpty
+    return isParked || !violations.subtracting([.dup]).isEmpty
   }
 }

@@ -53,8 +53,8 @@ struct CalmRun {
   private(set) var failedRequests: Set<Int> = []
   /// The anomalies that break an expectation.
   private(set) var violations: Set<AnomalyCode> = []
-  /// True if a request has ended in a dead-letter queue, although nothing went wrong.
-  private(set) var hasParkedWork = false
+  /// True if every request has ended in a dead-letter queue, although nothing went wrong.
+  private(set) var isParked = false
   /// The subjects of the violations that are duplicates.
   private(set) var duplicates: Set<String> = []
   /// When the last step of a request began.
@@ -105,7 +105,7 @@ struct CalmRun {
         }
       }
       run.violations = Set(execution.judgement.violations.map(\.cause.code))
-      run.hasParkedWork = execution.judgement.requests.contains { $0.outcome.result == .parked }
+      run.isParked = Set(execution.judgement.requests.map(\.outcome.result)) == [.parked]
       let failures = execution.judgement.violations.map { FailureID($0.cause, in: deployment.graph) }
       run.duplicates = Set(failures.filter { $0.code == .dup }.map(\.subject))
       return run

@@ -1,6 +1,8 @@
 import DesignRules
 import Diagnostics
+import Documents
 import LabEngine
+import Primitives
 import ProgressGraph
 import Results
 import Testing
@@ -269,6 +271,16 @@ import Testing
     #expect(text.contains("{call: ledger}"))
   }
 
+  @Test func `a saga whose steps are in a block also gets a limit on its retries`() throws {
+    let design = """
+      nodes:
+        app: {kind: client, do: [{call: topup}]}
+        topup: {do: [{do: [{write: debit, undo: {write: refund}}]}, {call: carrier}]}
+        carrier: {kind: external, do: [{effect: airtime}]}
+      """
+    #expect(try edits(of: .durable, about: "topup", in: design).first?.contains("{call: carrier, retry: 3}") == true)
+  }
+
   @Test func `dead letters for a consumer that retries in place still let it wait out an outage`() throws {
     let design = """
       channels: {alarms: {product: kafka, start: earliest}}
@@ -424,6 +436,49 @@ import Testing
       """
     let proposer = Proposer(try #require(Draft(load(design))), about: ["transfers"])
     #expect(proposer.proposals(of: .durable).joined().map(\.isModest) == [isWorthIt])
+  }
+
+  @Test(arguments: ["", ", dlq: true"])
+  func `retries in place without a limit are a last resort`(parking: String) throws {
+    let design = """
+      channels: {edits: {product: kafka\(parking)}}
+      nodes:
+        web: {kind: client, do: [{publish: edits}]}
+        indexer: {trigger: {edits: {on_error: later}}, do: [{write: document, key: id}]}
+      """
+    let proposer = Proposer(try #require(Draft(load(design))), about: ["indexer"])
+    #expect(proposer.proposals(of: .retryInPlace).filter { $0.count == 1 }.map(\.hasLastResort) == [parking.isEmpty])
+    // The dead letters that come with them let the consumer wait out an outage.
+    let edited = try edits(of: .retryInPlace, about: "indexer", in: design)
+    #expect(edited.contains { $0.contains("max_deliveries: 10") } == parking.isEmpty)
+  }
+
+  @Test func `a step leaves its transaction only after a full check`() throws {
+    let design = """
+      nodes:
+        web: {kind: client, do: [{call: cards}]}
+        cards: {do: [{tx: [{effect: credit}, {write: used}]}]}
+      """
+    let proposer = Proposer(try #require(Draft(load(design))), about: ["cards"])
+    #expect(proposer.proposals(of: .reorder).map { $0.needsWholeCheck(in: proposer.graph) } == [true])
+  }
+
+  @Test(arguments: [("{write: done, add: 1}", true), ("{write: page, key: page_id}", false)])
+  func `a partial remedy adds no retry while a counter can go wrong`(step: String, mayRepeat: Bool) throws {
+    let design = """
+      rows: {done: {by: pack_id, range: [0, 2]}}
+      channels: {jobs: {kind: queue, dlq: true, redrive: ops}}
+      nodes:
+        web: {kind: client, do: [{call: api, key: pack_id}]}
+        api: {do: [{each: 2, by: page_id, do: [{send: jobs, key: page_id}]}]}
+        worker: {trigger: jobs, do: [\(step)]}
+      workflow: {unique: [pack_id]}
+      """
+    let original = try #require(Draft(load(design)))
+    let goal = CheckGoal(FixRequest(run: idealLogs), crew: OneByOne()) { _ in .goOn }
+    goal.begin(with: try #require(goal.wholly(original)).report, of: original)
+    let retry = Change(.retry, "web -> api", [.set(.step(node: "web", handler: nil, label: "api"), "retry", "3")])
+    #expect(goal.addsRepeat(try #require(goal.wholly(original.making([retry])))) == mayRepeat)
   }
 
   @Test func `a partition key is not borrowed from another effect`() throws {

@@ -24,7 +24,11 @@ extension Proposer {
       guard reading.reader.skipsFailures || reading.reader.onError == .later else { return [] }
       var retry = set("on_error", "retry", on: reading, .retryInPlace)
       retry.assumption = "the code of `\(clipped(reading.node.name))` tries a failed record again before it goes on"
-      return [[retry], [retry] + deadLetters(for: reading)]
+      let edited = Proposer(draft.making([retry]), about: [])
+      let retrying = Consumption(of: reading.reader.channel, by: reading.handler, in: edited.graph)
+      // Without a limit, one bad record would stop its partition, where it used to be skipped.
+      let isEndless = reading.reader.limit(at: reading.node) == nil
+      return [[isEndless ? retry.costing(.lastResort) : retry], [retry] + edited.deadLetters(for: retrying)]
     }
   }
 

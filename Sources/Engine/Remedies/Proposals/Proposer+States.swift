@@ -132,7 +132,8 @@ extension Proposer {
   /// True for a payment that is not keyed by the field of the row. Two buyers of one seat then both pay.
   private func paysAlone(_ step: StepID, for write: StepID) -> Bool {
     guard let field = graph[write].row?.field, !graph.workflow.unique.contains(field) else { return false }
-    return finality(of: step) == .payment && !index.work(of: [step]).contains { graph[$0].verb.identity == field }
+    let paying = [step] + index.work(of: [step]).filter(index.isOutsideEffect)
+    return finality(of: step) == .payment && !paying.contains { graph[$0].verb.identity == field }
   }
 
   /// True if the work of another request or of a timer moves the row to another state, and not back to its first. Of a

@@ -50,8 +50,11 @@ extension Proposer {
       index.changesSomething(id) || [.wait, .signal].contains(graph[id].verb.category)
     }
     let handler = graph[step].handler
+    // A block counts by the steps in it.
     let begun = index.steps(of: handler).filter {
-      $0 < step && !graph.nesting(of: step).contains($0) && !graph.isCompensation($0) && changes($0)
+      $0 < step && !graph.isCompensation($0) && changes($0)
+        && [.effect, .message, .call, .wait, .signal].contains(graph[$0].verb.category)
+        && !graph.nesting(of: step).contains($0)
     }
     guard !graph.isCompensation(step), begun.allSatisfy({ graph[$0].undo != nil }) else { return false }
     if !begun.isEmpty || graph[step].undo != nil { return true }
@@ -188,11 +191,11 @@ extension Proposer {
         change.assumption = "the broker lets a transaction stay open that long"
         return change
       }
-      // Without `max_outage`, the search tries an outage that outlasts any timeout.
-      guard let length = graph.maxOutage?.withMargin, length > graph[id].transactionTimeout ?? .forever else {
-        return [[timeout("none")]]
-      }
-      return [[timeout(.duration(length))], [timeout("none").costing(.lastResort)]]
+      guard let current = graph[id].transactionTimeout ?? graph[id].openTransactionLimit else { return [] }
+      guard let outage = [run?.outage, graph.maxOutage].compactMap(\.self).max() else { return [[timeout("none")]] }
+      // Without `max_outage`, the search finds an outage that outlasts any timeout.
+      let longer = outage.withMargin > current ? [[timeout(.duration(outage.withMargin))]] : []
+      return longer + [[timeout("none").costing(.lastResort)]]
     }
   }
 }

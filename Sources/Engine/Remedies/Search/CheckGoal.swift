@@ -118,7 +118,7 @@ final class CheckGoal: Goal {
     let codes = [defect.code] + anomalies.map(\.code.rawValue)
     return ((overload ?? []) + Proposer.proposals(against: codes, about: names, in: draft, run: diagnosis)).filter {
       $0.allSatisfy { scope.allows($0) && (!isModest || $0.isModest) && !avoided.contains(where: $0.isVariant) }
-        && (extent == .whole || !$0.mayDisableSteps(of: draft.graph))
+        && (extent == .whole || !$0.needsWholeCheck(in: draft.graph))
     }
   }
 
@@ -369,6 +369,7 @@ final class CheckGoal: Goal {
   /// True if a fault now repeats an effect, and did not before. `harms` leaves that to the defect that the effect has
   /// anyway, which a partial fix may not end.
   func addsRepeat(_ trial: CheckTrial) -> Bool {
+    if trial.mayCountTwice { return true }
     let additions = baseline?.additions(in: trial.report.search?.harms ?? []) {
       $0.failure.code == .dup && !$0.isTolerated
     }
@@ -390,6 +391,13 @@ final class CheckGoal: Goal {
 }
 
 extension CheckTrial {
+  /// A counter that is changed twice shows as `STATE` and not as `DUP`. While one is left, an edit that repeats work
+  /// may have added to its causes.
+  fileprivate var mayCountTwice: Bool {
+    draft.changes.contains { [.retry, .retryInPlace, .acknowledgement, .durable].contains($0.kind) }
+      && draft.graph.rows.contains { $0.range != nil } && defects.contains { $0.code == AnomalyCode.state.rawValue }
+  }
+
   fileprivate func scenario(of defect: Defect) -> ScenarioReport? {
     report.scenarios.first { defect.source == .scenario($0.name) }
   }

@@ -26,4 +26,9 @@ extension [Change] {
     let kinds: [RemedyKind] = [.retry, .reliable, .durable, .timeouts, .optional, .propagation, .lock]
     return contains { kinds.contains($0.kind) || $0.isLastResort } && graph.steps.contains { $0.parent != nil }
   }
+
+  /// True if a smaller check cannot show what they cost. A step that has left its transaction fails in new places.
+  func needsWholeCheck(in graph: Graph) -> Bool {
+    mayDisableSteps(of: graph) || contains { $0.kind == .commitLast || $0.kind == .reorder && $0.pattern == nil }
+  }
 }

@@ -251,10 +251,10 @@ public struct FixSearch {
     noteCandidate(among: search.repair(start))
   }
 
-  private func isSafe(_ trial: CheckTrial) -> Bool { !trial.draft.changes.mayDisableSteps(of: original.graph) }
+  private func isSafe(_ trial: CheckTrial) -> Bool { !trial.draft.changes.needsWholeCheck(in: original.graph) }
 
   private func isBetter(_ trial: CheckTrial, than best: CheckTrial?) -> Bool {
-    // A workflow engine or an invented undo can be the price of a passing design, but not of one that still fails.
+    // A demanding edit can be the price of a passing design, but not of one that still fails.
     let isModest = trial.draft.changes.allSatisfy(\.isModest)
     return isModest && trial.isOfferable && trial.defects.count < plan.defects.count && ranks(trial, before: best)
       && !goal.addsRepeat(trial)

@@ -142,11 +142,12 @@ struct Catalog {
       return (String(whole.dropFirst(2).dropLast()).removing(suffix: "Arn"), nil)
     }
     // Credentials in the query, or before the host, must not become a name.
-    let text = String((whole.after("/functions/") ?? whole).prefix { $0 != "?" })
+    let invoked = whole.hasPrefix("http") ? nil : whole.after("/functions/")
+    let text = String((invoked ?? whole).prefix { $0 != "?" })
     if let address = text.after("://") {
-      if address.hasPrefix("sqs.") { return (address.pieces("/").last ?? address, .queue) }
-      // A password may contain a slash that nobody escaped.
       let authority = address.pieces("/").first ?? ""
+      if address.pieces("/").count > 1, isQueueHost(authority) { return (address.pieces("/").last ?? address, .queue) }
+      // A password may contain a slash that nobody escaped.
       return ((authority.contains(":") ? address : authority).pieces("@").last?.pieces("./:").first ?? "", nil)
     }
     let fields = text.split(separator: ":", maxSplits: 5, omittingEmptySubsequences: false).map(String.init)
@@ -154,5 +155,13 @@ struct Catalog {
     let path = fields[5].pieces(":/")
     let kind = ["activity", "api-destination"].contains(path.first) ? .other : services[fields[2]] ?? .other
     return (path.dropFirst(kind == .bucket ? 0 : 1).first ?? path.first ?? text, kind)
+  }
+
+  /// SQS also has FIPS and VPC endpoints, and the older `REGION.queue.amazonaws.com`.
+  private static func isQueueHost(_ host: String) -> Bool {
+    let labels = host.pieces(".")
+    guard !labels.contains("s3") else { return false }
+    return labels.first == "sqs"
+      || labels.contains("amazonaws") && labels.contains { ["sqs", "sqs-fips", "queue"].contains($0) }
   }
 }

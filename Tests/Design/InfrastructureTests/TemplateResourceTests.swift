@@ -115,4 +115,32 @@ struct TemplateResourceTests {
     let overlay = "from: t.yaml\nnodes: {till: {do: [effect: ticket]}}"
     #expect(try Templates(machine, and: ["headway.yaml": overlay]).told == ["HW202 error t.yaml:7"])
   }
+
+  @Test(arguments: [
+    "sqs.eu-west-1.amazonaws.com", "queue.amazonaws.com", "eu-west-1.queue.amazonaws.com",
+    "sqs-fips.us-east-1.amazonaws.com", "vpce-1.sqs.eu-west-1.vpce.amazonaws.com",
+  ])
+  func `queues of one host stay apart`(host: String) throws {
+    let machine = """
+      StartAt: A
+      States:
+        A:
+          Type: Task
+          Resource: arn:aws:states:::sqs:sendMessage
+          Parameters: {QueueUrl: 'https://\(host)/123456789012/mails'}
+          Next: B
+        B:
+          Type: Task
+          Resource: arn:aws:states:::sqs:sendMessage
+          Parameters: {QueueUrl: 'https://\(host)/123456789012/parcels'}
+          Next: C
+        C:
+          Type: Task
+          Resource: arn:aws:states:::http:invoke
+          Parameters: {ApiEndpoint: 'https://billing.example/functions/v1/hello'}
+          End: true
+      """
+    let design = try Templates(machine).design
+    #expect(["send: mails", "send: parcels", "call: billing"].allSatisfy(design.contains), "\(design)")
+  }
 }

@@ -64,6 +64,22 @@ import Testing
     #expect(others?.map { [$0["node"]?.text, $0["owner"]?.text] } == [["packer", "warehouse"]], "\(json)")
   }
 
+  @Test func `check lists work that is parked in one place beside work that is parked in two`() throws {
+    let design = """
+      channels:
+        mails: {kind: queue, max_deliveries: 2, dlq: true, redrive: marketing}
+        parcels: {kind: queue, max_deliveries: 2, dlq: true, redrive: warehouse}
+      nodes:
+        web: {kind: client, do: [{send: mails, key: id}, {send: parcels, key: id}]}
+        mailer: {trigger: mails, do: [{call: customers}, {effect: email, key: id}]}
+        packer: {trigger: parcels, do: [{call: customers}, {effect: parcel, key: id}]}
+        customers: {do: [{read: address}]}
+      """
+    let words = try run("check", design, "-v").output.replacing(/\s+/, with: " ")
+    #expect(words.contains("must redrive `mails` and team `warehouse` must redrive `parcels`"), "\(words)")
+    #expect(words.contains(/must redrive `mails` (?!and team)/), "\(words)")
+  }
+
   @Test func `a report asks for no redrive that does harm`() throws {
     let design = Self.jobs("max_deliveries: 1, dlq: true, redrive: ops").replacing("charge, key: id", with: "charge")
       .replacing("pay, key: id}", with: "pay}, {effect: mail}")

@@ -85,6 +85,26 @@ import Testing
     #expect(try judge(Self.shop, "{effect: mail}", "{effect: mail}, {effect: mail}") == ["addedWork mail"])
   }
 
+  @Test func `parked work is owed, but only once`() throws {
+    let design = """
+      channels: {jobs: {kind: queue, dlq: true, redrive: ops}}
+      nodes:
+        web: {kind: client, do: [{send: jobs}]}
+        worker: {trigger: jobs, STEPS}
+      """
+    let parked = "max_runtime: 1s, do: [{compute: sum, takes: 2s}, {effect: mail}]"
+    #expect(try judge(design, parked, "do: [{compute: sum, takes: 2s}, {effect: mail}]") == [])
+    #expect(try judge(design, parked, "do: [{effect: mail}, {effect: mail}]") == ["addedWork mail"])
+    #expect(try judge(design, "do: [{compute: sum}]", "do: [{compute: sum}, {effect: mail}]") == ["addedWork mail"])
+  }
+
+  @Test func `the work behind a call that always times out is owed`() throws {
+    let design = "nodes: {web: {kind: client, do: [STEPS]}, report: {do: [{compute: sum, takes: 2s}]}}"
+    let patient = "{call: report, timeout: 5s}"
+    #expect(try judge(design, "{call: report}, {effect: mail}", "\(patient), {effect: mail}") == [])
+    #expect(try judge(design, patient, "\(patient), {effect: mail}") == ["addedWork mail"])
+  }
+
   @Test func `an answer that hides a refusal must be declared`() throws {
     let early = "{reply: ok}, \(Self.decision)"
     let declared = BehaviorChange.changesAnswer(caller: "web", before: "an error", after: "ok")

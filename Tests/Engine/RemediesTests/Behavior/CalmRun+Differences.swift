@@ -111,6 +111,9 @@ extension CalmRun {
     let isUndo = graph.expectations.compensatedBy.contains { graph[$0.undoneBy] == first.name }
     if isUndo || graph.isCompensation(first.step) { return !failedRequests.isEmpty }
     if case .write(let name, _, _) = graph[first.step].verb, design.name(spelled: graph[name]) == nil { return true }
-    return isParked || !violations.subtracting([.dup]).isEmpty
+    let written = design.graph.stepIDs.count { design.graph.action(of: $0) == graph.action(of: first.step) }
+    guard Set(added.map(\.step)).count <= max(1, written) else { return false }
+    let haveTimedOut = added.allSatisfy { answers[$0.unit.request, default: []].contains { $0.answer == .timeout } }
+    return isParked || haveTimedOut || !violations.subtracting([.dup]).isEmpty
   }
 }

@@ -75,9 +75,9 @@ struct OfferAudit: CustomStringConvertible {
     for offer in offers {
       let found = Self.violations(by: offer, judge)?.map { "\($0.kind) `\($0.subject)`: \($0.evidence)" }
       let problems = (found ?? ["it does not load"]) + offer.declared.filter(\.rulesOut).map(\.sentence)
-      if !problems.isEmpty {
-        let list = problems.joined(separator: "\n")
-        Issue.record("\(source) for \(loaded.file):\n\(list)\n# before\n\(original)# after\n\(offer.text)")
+      // One issue each, so that an exception for one difference hides no other.
+      for problem in problems {
+        Issue.record("\(source) for \(loaded.file):\n\(problem)\n# before\n\(original)# after\n\(offer.text)")
       }
     }
     declaring += offers.count { !$0.declared.isEmpty }

@@ -20,7 +20,7 @@ public struct RemedyPrice: Sendable {
   public let shorterLimits: [OutageLimit]
   /// The work that is now parked or blocked until a person acts.
   public let tasks: [Incident]
-  /// The new repeats and losses that the file tolerates.
+  /// The new harms that the file tolerates.
   public let tolerated: [FailureID]
 
   init(from old: Behavior, to new: Behavior, tolerated: [FailureID]) {

@@ -1,19 +1,27 @@
 package import ProgressGraph
 package import Properties
 
-/// A repeat, a loss or half-done work in one run, whether or not an expectation forbids it.
+/// A repeat, a broken invariant, a loss or half-done work in one run, whether or not an expectation forbids it.
 package struct Harm: Hashable, Codable, Sendable {
   package let failure: FailureID
   package let isTolerated: Bool
   package let breaksExpectation: Bool
 
+  /// False for unfinished work, because an edit can move the place at which it ends.
+  package var hasFixedSubject: Bool { failure.code == .dup || failure.code == .state }
+
   /// A repeated message counts by what its consumers repeat, and by itself if the design describes none.
   package static func all(in judgement: Judgement, of graph: Graph) -> [Harm] {
     let violations = judgement.violations.map { FailureID($0.cause, in: graph) }
-    // A request that is dropped as a repeat of another counts as done.
-    let repeats = judgement.anomalies.filter {
-      $0.code == .dup
-        ? $0.reason != .sentTwice || leavesDesign($0, in: graph) : [.keyShared, .runShared].contains($0.reason)
+    let wrong = judgement.anomalies.filter { anomaly in
+      switch anomaly.code {
+      case .dup: anomaly.reason != .sentTwice || leavesDesign(anomaly, in: graph)
+      // A counter that is changed twice shows as `STATE`, and not as `DUP`.
+      case .state: true
+      // A request that is dropped as a repeat of another counts as done.
+      case .lost, .ooo, .orphan, .overload, .diverge, .stale, .stuck, .parked, .partial, .saga:
+        [.keyShared, .runShared].contains(anomaly.reason)
+      }
     }.map { anomaly in
       let failure = FailureID(anomaly, in: graph)
       return Harm(
@@ -25,7 +33,7 @@ package struct Harm: Hashable, Codable, Sendable {
       return request.outcome.told == .ok || request.outcome.caller == nil
         || judgement.anomalies.contains { $0.root == request.root && [.lost, .partial, .saga].contains($0.code) }
     }
-    return repeats
+    return wrong
       + unfinished.map { request in
         let holder = request.outcome.holder.map { graph[graph[$0].node].name } ?? graph.name
         return Harm(

@@ -463,22 +463,25 @@ import Testing
     #expect(proposer.proposals(of: .reorder).map { $0.needsWholeCheck(in: proposer.graph) } == [true])
   }
 
-  @Test(arguments: [("{write: done, add: 1}", true), ("{write: page, key: page_id}", false)])
-  func `a partial remedy adds no retry while a counter can go wrong`(step: String, mayRepeat: Bool) throws {
+  @Test(arguments: [("api", true), ("prices", false)])
+  func `a partial remedy adds no retry that makes a counter go wrong`(callee: String, countsTwice: Bool) throws {
     let design = """
       rows: {done: {by: pack_id, range: [0, 2]}}
       channels: {jobs: {kind: queue, dlq: true, redrive: ops}}
       nodes:
-        web: {kind: client, do: [{call: api, key: pack_id}]}
+        web: {kind: client, do: [{call: prices}, {call: api, key: pack_id}]}
+        prices: {do: [{read: price}]}
         api: {do: [{each: 2, by: page_id, do: [{send: jobs, key: page_id}]}]}
-        worker: {trigger: jobs, do: [\(step)]}
+        worker: {trigger: jobs, do: [{write: done, add: 1}]}
       workflow: {unique: [pack_id]}
       """
     let original = try #require(Draft(load(design)))
     let goal = CheckGoal(FixRequest(run: idealLogs), crew: OneByOne()) { _ in .goOn }
     goal.begin(with: try #require(goal.wholly(original)).report, of: original)
-    let retry = Change(.retry, "web -> api", [.set(.step(node: "web", handler: nil, label: "api"), "retry", "3")])
-    #expect(goal.addsRepeat(try #require(goal.wholly(original.making([retry])))) == mayRepeat)
+    let retry = Change(.retry, callee, [.set(.step(node: "web", handler: nil, label: callee), "retry", "3")])
+    let trial = try #require(goal.wholly(original.making([retry])))
+    try #require(trial.defects.contains { $0.code == "STATE" })
+    #expect(goal.addsCause(trial) == countsTwice)
   }
 
   @Test func `a partition key is not borrowed from another effect`() throws {

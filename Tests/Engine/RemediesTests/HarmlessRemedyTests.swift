@@ -24,7 +24,8 @@ import Testing
 
   private func expectNoHarm(by fix: Fix, to loaded: LoadedGraph) -> Law.Outcome {
     func repeats(_ run: ScenarioReport) -> Set<String> {
-      Set(run.anomalies.filter { $0.code == .dup && $0.account?.reason != .sentTwice }.map(\.subject))
+      // A counter that is changed twice shows as `STATE`.
+      Set(run.anomalies.filter { [.dup, .state].contains($0.code) && $0.account?.reason != .sentTwice }.map(\.subject))
     }
     func losses(_ run: ScenarioReport) -> Set<String> { Set(run.anomalies.filter { $0.code == .lost }.map(\.subject)) }
     func isUnfinished(_ run: ScenarioReport) -> Bool {
@@ -146,8 +147,8 @@ import Testing
     let goal = CheckGoal(FixRequest(run: idealLogs), crew: OneByOne()) { _ in .goOn }
     goal.begin(with: try #require(goal.wholly(original)).report, of: original)
     let lateAck = original.making([Change(.acknowledgement, "worker", [.set(.node("worker"), "ack", "after")])])
-    #expect(goal.addsRepeat(try #require(goal.wholly(lateAck))))
-    #expect(!goal.addsRepeat(try #require(goal.wholly(original))))
+    #expect(goal.addsCause(try #require(goal.wholly(lateAck))))
+    #expect(!goal.addsCause(try #require(goal.wholly(original))))
   }
 
   @Test(arguments: [

@@ -17,12 +17,12 @@ import Testing
     return text.split(separator: "\n").enumerated().map { "\($1)  # note \($0);\n" }.joined()
   }
 
-  /// An edit may also be there only to stop a repeat that no expectation forbids.
+  /// An edit may also be there only to stop a repeat or a `STATE` that no expectation forbids.
   private func addsRepeats(_ design: LoadedGraph, to other: LoadedGraph) -> Bool {
     var options = CheckOptions(run: idealLogs)
     options.notesHarms = true
     let runs = [design, other].map { Lab.check($0, options).search?.harms ?? [] }
-    let repeats = runs.map { $0.flatMap(\.harms).count { $0.failure.code == .dup } }
+    let repeats = runs.map { $0.flatMap(\.harms).count(where: \.hasFixedSubject) }
     return repeats[0] > repeats[1]
   }
 

@@ -46,7 +46,7 @@ package struct Alternative: Sendable {
   package let fixes: [Change]
   /// The check of the draft under every single fault, without its scenarios.
   @Boxed package private(set) var report: GraphReport
-  /// The repeats, losses and half-done work that the draft adds to the design.
+  /// The repeats, broken invariants, losses and half-done work that the draft adds to the design.
   package let harms: [Defect]
   /// The codes of the rules whose findings the edits should have ended, and did not.
   package let brokenRules: [String]

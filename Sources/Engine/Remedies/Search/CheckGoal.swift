@@ -308,8 +308,10 @@ final class CheckGoal: Goal {
   /// A report has one fault for each failure, but a key stops the repeats of one caller only. To learn of the other
   /// callers from full checks would cost more than to try them in every quick one.
   private func lostMessagesThatRepeatWork(in report: GraphReport) -> [NamedFault.Site] {
-    let repeats = (report.search?.violations ?? []).filter { $0.code == .dup && criteria.concerns($0) }.map(\.failure)
-    let runs = (report.search?.harms ?? []).filter { $0.harms.contains { repeats.contains($0.failure) } }
+    let failures = (report.search?.violations ?? []).filter(criteria.concerns).map(\.failure)
+    let runs = (report.search?.harms ?? []).filter { run in
+      run.harms.contains { $0.hasFixedSubject && failures.contains($0.failure) }
+    }
     return runs.flatMap(\.run.faults).filter { $0.keyword == .drop }.compactMap(\.site)
   }
 
@@ -358,7 +360,7 @@ final class CheckGoal: Goal {
   private func harms(in report: GraphReport) -> [Defect] {
     let violations = (report.search?.violations ?? []).filter(criteria.concerns).map(\.failure)
     let additions = baseline?.additions(in: report.search?.harms ?? []) { harm in
-      let isCounted = violations.contains { harm.failure.code == .dup ? $0 == harm.failure : $0.code != .dup }
+      let isCounted = violations.contains { harm.hasFixedSubject ? $0 == harm.failure : $0.code != .dup }
       return !harm.isTolerated && !(harm.breaksExpectation && isCounted)
     }
     return (additions ?? []).map {
@@ -366,13 +368,10 @@ final class CheckGoal: Goal {
     }
   }
 
-  /// True if a fault now repeats an effect, and did not before. `harms` leaves that to the defect that the effect has
-  /// anyway, which a partial fix may not end.
-  func addsRepeat(_ trial: CheckTrial) -> Bool {
-    if trial.mayCountTwice { return true }
-    let additions = baseline?.additions(in: trial.report.search?.harms ?? []) {
-      $0.failure.code == .dup && !$0.isTolerated
-    }
+  /// True if a fault now repeats an effect or breaks an invariant, and did not before. `harms` leaves that to the
+  /// defect that the design has anyway, which a partial fix may not end.
+  func addsCause(_ trial: CheckTrial) -> Bool {
+    let additions = baseline?.additions(in: trial.report.search?.harms ?? []) { $0.hasFixedSubject && !$0.isTolerated }
     return additions?.isEmpty == false
   }
 
@@ -391,13 +390,6 @@ final class CheckGoal: Goal {
 }
 
 extension CheckTrial {
-  /// A counter that is changed twice shows as `STATE` and not as `DUP`. While one is left, an edit that repeats work
-  /// may have added to its causes.
-  fileprivate var mayCountTwice: Bool {
-    draft.changes.contains { [.retry, .retryInPlace, .acknowledgement, .durable].contains($0.kind) }
-      && draft.graph.rows.contains { $0.range != nil } && defects.contains { $0.code == AnomalyCode.state.rawValue }
-  }
-
   fileprivate func scenario(of defect: Defect) -> ScenarioReport? {
     report.scenarios.first { defect.source == .scenario($0.name) }
   }

@@ -257,7 +257,7 @@ public struct FixSearch {
     // A demanding edit can be the price of a passing design, but not of one that still fails.
     let isModest = trial.draft.changes.allSatisfy(\.isModest)
     return isModest && trial.isOfferable && trial.defects.count < plan.defects.count && ranks(trial, before: best)
-      && !goal.addsRepeat(trial)
+      && !goal.addsCause(trial)
   }
 
   private func ranks(_ trial: CheckTrial, before best: CheckTrial?) -> Bool {

@@ -57,7 +57,7 @@ final class HarmBaseline {
       for harm in run.harms where counts(harm) && !found.contains(where: { $0.harm.failure == harm.failure }) {
         // A failure that the check still reports has hundreds of runs, whose timing any edit shifts. And after an edit
         // the same draws can lead to other branches, where other work is left undone.
-        let isComparable = !harm.breaksExpectation && (harm.failure.code == .dup || !hasDraws)
+        let isComparable = !harm.breaksExpectation && (harm.hasFixedSubject || !hasDraws)
         let before =
           (isComparable && repeatsRuns ? rerun(run.run) : nil) ?? similar(to: run.run, for: harm)
         if !before.contains(where: harm.isNoWorse) { found.append(Addition(harm: harm, run: run.run)) }
@@ -120,9 +120,8 @@ final class HarmBaseline {
 }
 
 extension Harm {
-  /// An edit can move the place at which work ends, so only the subjects of repeats are compared.
   fileprivate func isNoWorse(than old: FailureID) -> Bool {
-    failure.code == .dup ? failure == old : old.code == .lost || old.code == failure.code
+    hasFixedSubject ? failure == old : old.code == .lost || old.code == failure.code
   }
 }
 

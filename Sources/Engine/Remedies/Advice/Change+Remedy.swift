@@ -55,7 +55,7 @@ extension Change {
 
 extension [Change] {
   package var movesSteps: Bool { flatMap(\.operations).contains { if case .move = $0 { true } else { false } } }
-  package var onlySetsKeys: Bool { flatMap(\.operations).allSatisfy { if case .set = $0 { true } else { false } } }
+  package var onlySetsKeys: Bool { allSatisfy(\.onlySetsKeys) }
 }
 
 extension Change.Part {

@@ -93,8 +93,12 @@ public struct Change: Hashable, Sendable {
   /// The number of YAML keys that the edit writes, changes or removes.
   var words: Int {
     operations.reduce(0) { sum, operation in
-      if case .handOff = operation { return sum + Handoff.size }
-      return if case .set(_, _, let value) = operation { sum + value.size } else { sum + 1 }
+      switch operation {
+      case .set(_, _, let value): sum + value.size
+      case .handOff: sum + Handoff.size
+      case .annotate: sum
+      case .remove, .append, .rename, .replace, .group, .move, .insert, .nameHandler: sum + 1
+      }
     }
   }
 

@@ -188,5 +188,8 @@ struct Draft: Sendable {
 }
 
 extension Change {
-  fileprivate var onlySetsKeys: Bool { operations.allSatisfy { if case .set = $0 { true } else { false } } }
+  /// A comment on a key counts as part of it.
+  var onlySetsKeys: Bool {
+    operations.allSatisfy { if case .set = $0 { true } else if case .annotate = $0 { true } else { false } }
+  }
 }

@@ -80,7 +80,8 @@ public struct RemedyKind: Hashable, Sendable {
     "readCommitted", "`isolation: read_committed`", to: "skip the output of aborted transactions", .design)
   public static let requeue = Self("requeue", "`on_shutdown: requeue`", to: "put unfinished work back", .design)
   public static let resume = Self("resume", "`on_restart: resume`", to: "resume open runs after a restart", .design)
-  public static let guarantee = Self("guarantee", "other output settings", to: "keep the job's output through a crash")
+  public static let guarantee = Self(
+    "guarantee", "another `guarantee` or `transaction_timeout`", to: "keep the job's output through a crash")
   public static let freshness = Self("freshness", "more frequent commits", to: "refresh the table more often")
   public static let contract = Self("contract", "a compatible `schema`", to: "version the events")
   public static let limit = Self("limit", "limits that fit the load", to: "relieve the overload")

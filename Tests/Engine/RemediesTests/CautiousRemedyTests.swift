@@ -453,6 +453,160 @@ import Testing
     #expect(edited.contains { $0.contains("max_deliveries: 10") } == parking.isEmpty)
   }
 
+  @Test(arguments: ["", ", backoff: 1s", ", max_backoff: 30s", ", backoff: 1s, max_backoff: 30s"])
+  func `new dead letters let a consumer wait out half an hour`(backoff: String) throws {
+    let design = """
+      channels: {edits: {kind: topic\(backoff)}}
+      nodes:
+        web: {kind: client, do: [{publish: edits}]}
+        indexer: {trigger: {edits: {on_error: retry}}, do: [{call: search}]}
+        search: {do: [{write: document, key: id}]}
+      scenarios:
+        outage: {faults: [{down: search, for: 30m}]}
+      """
+    let edited = try #require(try edits(of: .deadLetters, about: "indexer", in: design).first)
+    #expect(edited.contains("dlq: true"))
+    #expect(check(load(edited)).scenarios.map(\.outcome) == [[]], "\(edited)")
+  }
+
+  @Test(arguments: [("timeout: 15s", true), ("timeout: none", false)])
+  func `a new workflow says that it can charge after its caller has given up`(patience: String, isLate: Bool) throws {
+    let design = """
+      nodes:
+        app: {kind: client, do: [{call: wallet, \(patience)}]}
+        wallet: {do: [{call: bank, key: id}, {write: credit, key: id}]}
+        bank: {do: [{effect: charge, key: id}]}
+      scenarios:
+        outage: {faults: [{down: bank, for: 10m}]}
+      """
+    let proposer = Proposer(try #require(Draft(load(design))), about: ["wallet"])
+    let proposal = try #require(proposer.proposals(of: .durable).first)
+    let edited = String(decoding: proposer.draft.making(proposal).bytes, as: UTF8.self)
+    let requests = check(load(edited)).scenarios.flatMap(\.requests)
+    #expect(requests.map { $0.result == .done && $0.told != .ok } == [isLate])
+    #expect(edited.contains("show the request as pending") == isLate)
+    #expect(proposal.contains { $0.assumption?.contains("treat a timeout as pending") == true } == isLate)
+  }
+
+  @Test(arguments: [
+    ("work: none", "15s", ", retry: 2", ["work"]), ("work: none", "15s", "", ["work"]),
+    ("work: durable", "15s", "", ["exhausted"]), ("work: none", "none", "", []),
+  ])
+  func `a new pause says once that the work goes on`(work: String, timeout: String, retry: String, keys: [String])
+    throws
+  {
+    let design = """
+      nodes:
+        app: {kind: client, do: [{call: gateway, timeout: \(timeout)}]}
+        gateway: {do: [{call: wallet, timeout: none}]}
+        wallet:
+          \(work)
+          do: [{call: bank, key: id\(retry)}, {call: ledger, key: id, retry: 2}]
+        bank: {do: [{effect: charge, key: id}]}
+        ledger: {do: [{write: credit, key: id}]}
+      """
+    let first = Proposer(try #require(Draft(load(design))), about: ["wallet"])
+    let durable = first.draft.making(first.proposals(of: .durable).first { $0[0].subject == "wallet" } ?? [])
+    let paused = durable.making(try #require(Proposer(durable, about: ["wallet"]).forwardRecoveries.first))
+    let notes = String(decoding: paused.bytes, as: UTF8.self).matches(of: /(\w+) \(it goes on after a timeout/)
+    #expect(notes.map { String($0.1) } == keys)
+  }
+
+  @Test func `a saga that gives up in time gets no note on late work`() throws {
+    let design = """
+      nodes:
+        app: {kind: client, do: [{call: wallet, timeout: 15s}]}
+        wallet: {do: [{call: bank.charge, retry: 2, undo: {call: bank.refund}}, {write: credit, key: id}]}
+        bank: {handlers: {charge: [{effect: charge, key: id}], refund: [{effect: refund, key: id}]}}
+      """
+    let text = try #require(try edits(of: .durable, about: "wallet", in: design).first)
+    #expect(text.contains("work: durable") && !text.contains("in code"))
+  }
+
+  @Test(arguments: [("", true), (", {choose: {fine: [], banned: [{fail: banned}]}}", false)])
+  func `a claim that can be refused is no reason to undo the work behind it`(review: String, isLast: Bool) throws {
+    let design = """
+      rows: {video: {by: video_id, states: [uploaded, encoding, ready], initial: uploaded}}
+      channels: {encodes: {kind: queue, dlq: true, redrive: media}}
+      nodes:
+        teacher: {kind: client, do: [{send: encodes}]}
+        encoder:
+          trigger: encodes
+          work: durable
+          retry: 2
+          do: [{write: video, from: [uploaded], to: encoding, else: [{stop: taken}]},
+            {effect: renditions, key: video_id}, {write: video, to: ready}, {call: courses}\(review)]
+        courses: {do: [{write: listing, key: video_id}]}
+      """
+    let proposer = Proposer(try #require(Draft(load(design))), about: ["encoder"])
+    let undos = proposer.undos.joined().filter { $0.assumption == "`renditions` can be taken back" }
+    #expect(!undos.isEmpty && undos.allSatisfy { $0.isLastResort == isLast })
+    #expect(proposer.forwardRecoveries.isEmpty != isLast)
+  }
+
+  @Test(arguments: [("{call: cards}", true), ("{do: [{call: cards}], retry: 2}", false)])
+  func `a caller also retries through a block`(call: String, givesUp: Bool) throws {
+    let design = """
+      nodes:
+        till: {kind: client, do: [\(call)]}
+        cards: {do: [{call: fraud}, {write: spent}]}
+        fraud: {do: [{compute: score}]}
+      """
+    let text = try #require(try edits(of: .durable, about: "cards", in: design).first)
+    #expect(text.contains("{call: fraud, retry: 3}") == givesUp)
+  }
+
+  @Test(arguments: [("kind: client, ", false), ("trigger: every 1h, ", true)])
+  func `a client that retries until it is answered keeps doing so`(kind: String, isLimited: Bool) throws {
+    let design = "nodes: {meter: {\(kind)do: [{call: hub, retry: forever}]}, hub: {do: [{write: reading, key: id}]}}"
+    #expect(try edits(of: .fewerRetries, about: "hub", in: design).isEmpty != isLimited)
+  }
+
+  @Test func `work before a reply stays there, if the handler has other work after it`() throws {
+    let design = """
+      nodes:
+        farmer: {kind: client, do: [{call: controller}]}
+        controller: {do: [{effect: opened, key: id}, {reply: watering}, {effect: closed, key: id}]}
+      """
+    let proposer = Proposer(try #require(Draft(load(design))), about: ["controller"])
+    let proposal = try #require(proposer.storedRequests.first)
+    let graph = proposer.draft.making(proposal).graph
+    let owners = graph.stepIDs.filter { graph[$0].effect != nil }.map { graph[graph.node(of: $0)].name }
+    #expect(owners == ["controller", "controller-worker"])
+    #expect(Proposer(proposer.draft.making(proposal), about: ["controller"]).storedRequests.isEmpty)
+    #expect(try edits(of: .queue, about: "controller", in: design) == [])
+  }
+
+  @Test func `a partial remedy keeps the version that its dead letters rely on`() throws {
+    let design = """
+      channels: {edits: {kind: topic, key: listing_id}}
+      nodes:
+        app: {kind: client, do: [{call: listings}]}
+        listings: {concurrency: 8, do: [{write: listing}, {publish: edits}]}
+        indexer: {trigger: edits, do: [{write: page, key: edit_id}]}
+      expect: {once: [page], ordered: [{edits: listing_id}]}
+      """
+    let found = plan(load(design), mostRuns: 3_000)
+    let partial = try #require(found.partial?.fix)
+    #expect(partial.text.contains("dlq: true") && partial.text.contains("key: edit_id, version:"), "\(partial.text)")
+
+    // A durable consumer no longer blocks its partition, but that edit can be pruned.
+    let durable = Change(.durable, "indexer", [.set(.node("indexer"), "work", "durable")])
+    let draft = try #require(Draft(load(design))).making([durable])
+    #expect(Proposer(draft, about: ["indexer"]).deadLetters.map(\.hasLastResort) == [true])
+  }
+
+  @Test func `a write of another service is undone by that service`() throws {
+    let design = """
+      nodes:
+        portal: {kind: client, do: [{call: setup}]}
+        setup: {work: durable, do: [{call: accounts, key: id}, {choose: {free: [], full: [{fail: no_slot}]}}]}
+        accounts: {do: [{effect: seat, key: id}, {write: account, key: id}]}
+      """
+    let edited = try edits(of: .undo, about: "setup", in: design)
+    #expect(!edited.isEmpty && edited.allSatisfy { $0.contains("undo: {call: accounts.cancel") }, "\(edited)")
+  }
+
   @Test func `a step leaves its transaction only after a full check`() throws {
     let design = """
       nodes:
@@ -460,7 +614,15 @@ import Testing
         cards: {do: [{tx: [{effect: credit}, {write: used}]}]}
       """
     let proposer = Proposer(try #require(Draft(load(design))), about: ["cards"])
-    #expect(proposer.proposals(of: .reorder).map { $0.needsWholeCheck(in: proposer.graph) } == [true])
+    let move = try #require(proposer.proposals(of: .reorder).first)
+    let goal = CheckGoal(FixRequest(run: idealLogs), crew: OneByOne()) { _ in .goOn }
+    for extent in [CheckExtent.whole, .withoutRaces] {
+      goal.extent = extent
+      let trial = try #require(goal.wholly(proposer.draft))
+      goal.begin(with: trial.report, of: proposer.draft)
+      let offered = trial.problems.flatMap { goal.proposals(against: $0, in: trial) }
+      #expect(offered.contains(move) == (extent == .whole))
+    }
   }
 
   @Test(arguments: [("api", true), ("prices", false)])

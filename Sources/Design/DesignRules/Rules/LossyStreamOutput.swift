@@ -52,7 +52,9 @@ enum LossyStreamOutput: Rule {
       case (.exactlyOnce, _?):
         return Finding(
           node.name, "`\(node.name)` loses the output of a checkpoint if it is down until its transaction times out",
-          at: .node(id, key: "transaction_timeout"), names: outputs)
+          at: .node(id, key: "transaction_timeout"), names: outputs,
+          fix: "set `offsets: transaction` if the engine has it, or `transaction_timeout: none` if the real one "
+            + "outlasts every outage")
       case (.exactlyOnce, nil), (.atLeastOnce, _): return nil
       }
     }

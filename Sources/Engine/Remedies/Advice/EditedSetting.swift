@@ -26,6 +26,7 @@ struct EditedSetting {
     "dedup": "the broker's detection of duplicates", "dedup_window": "how long the ids of requests are kept",
     "max_runtime": "the time limit of the work", "batch": "the size of a batch", "fifo": "ordered delivery",
     "expires": "the time to live of the row", "retry": "the limit of retries",
+    "transaction_timeout": "the producer's transaction timeout, and the broker's maximum for it",
   ]
 
   init(_ key: String, to value: String?, of part: Change.Part, in graph: Graph) {

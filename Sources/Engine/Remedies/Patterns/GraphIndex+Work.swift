@@ -36,6 +36,12 @@ extension GraphIndex {
     nested(in: [step]).contains { isOutsideEffect($0) || graph[$0].verb.callee != nil && changesSomething($0) }
   }
 
+  /// True if the handler does some work before its reply and some after it, and so has chosen what the reply reports.
+  func splitsWorkAtReply(_ handler: HandlerID) -> Bool {
+    let work = steps(of: handler).filter { graph[$0].verb.category != .group && changesSomething($0) }
+    return work.contains { self[$0].isAfterReply } && work.contains { !self[$0].isAfterReply && actsOutside($0) }
+  }
+
   /// True if the step can turn the request down, so that the caller and the later steps depend on its outcome.
   func canRefuse(_ step: StepID) -> Bool {
     work(of: [step]).contains { id in

@@ -74,8 +74,7 @@ extension Proposer {
       graph[step].verb.callee != nil || graph[step].verb.isActivity
     else { return [] }
     // If the earlier steps wait too, their unknown outcomes need no undo.
-    let pause =
-      plansForFailure(node) ? set("exhausted", "pause", on: step, .pause) : set("exhausted", "pause", on: node, .pause)
-    return [pause] + (mayRetryForever(step) ? [set("retry", "forever", on: step, .retry)] : [])
+    let waiting = plansForFailure(node) ? set("exhausted", "pause", on: step, .pause) : pause(of: node)
+    return [waiting] + (mayRetryForever(step) ? [set("retry", "forever", on: step, .retry)] : [])
   }
 }

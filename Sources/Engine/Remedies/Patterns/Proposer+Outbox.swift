@@ -89,9 +89,12 @@ extension Proposer {
     finalLists.compactMap { list in
       let handler = graph[list[0]].handler
       let callers = index.callers(of: handler)
-      let rest = Array(list.drop { isQuickCheck($0, for: callers) })
+      var rest = Array(list.drop { isQuickCheck($0, for: callers) })
+      if assumption(deferring: rest) != nil, index.splitsWorkAtReply(handler) {
+        rest = Array(rest.drop { !isReply($0) })
+      }
       let work = rest.filter(index.changesSomething)
-      guard graph[handler].channels.isEmpty, graph[handler].triggers.contains(.rpc),
+      guard graph[handler].channels.isEmpty, graph[handler].triggers.contains(.rpc), !rest.contains(where: isHandoff),
         work.contains(where: { graph[$0].verb.output == nil }),
         let (operations, _) = handoff(of: rest, queueSuffix: "jobs")
       else { return nil }
@@ -101,6 +104,14 @@ extension Proposer {
       if change.assumption != nil { change.burden = .lastResort }
       if rest.first.map(isReply) == true, work.contains(where: index.actsOutside) { change.burden = .edit }
       return keys(toRepeat: rest) + [change] + retention(after: operations)
+    }
+  }
+
+  /// True for the `send` that an earlier edit has left in place of work.
+  private func isHandoff(_ step: StepID) -> Bool {
+    guard let queue = graph[step].verb.output else { return false }
+    return draft.changes.flatMap(\.operations).contains {
+      if case .handOff(let handoff) = $0 { handoff.queue == graph[queue].name } else { false }
     }
   }
 

@@ -54,7 +54,9 @@ extension Proposer {
   var fewerRetries: [Proposal] {
     let ofCalls = calls.flatMap { call in
       let owners = (call.attempts == 1 ? [] : [call.step]) + graph.bodies(around: call.step)
-      return owners.filter { graph.retry(of: $0) != .times(0) }.map {
+      // Nobody sends a request again that its client has given up.
+      let kept: [Retry] = graph[call.from].kind == .client ? [.times(0), .forever] : [.times(0)]
+      return owners.filter { !kept.contains(graph.retry(of: $0)) }.map {
         // Without any retry, what was done twice is lost instead.
         graph.retry(of: $0) == .forever
           ? set("retry", "3", on: $0, .fewerRetries) : set("retry", "0", on: $0, .fewerRetries).costing(.lastResort)
@@ -134,14 +136,17 @@ extension Proposer {
 
   /// True if a client waits for work that can be undone. Behind a queue, it would never learn that it was.
   private func awaitsSaga(_ wired: WiredCall) -> Bool {
-    guard graph[wired.from].kind == .client, case .call(let call) = graph[wired.step].verb, call.isAwaited,
-      call.onError != .ignore
-    else { return false }
+    guard graph[wired.from].kind == .client, dependsOnAnswer(wired) else { return false }
     let awaited = index.steps(of: wired.callee).filter { !index[$0].isAfterReply }
     return index.work(of: awaited).contains { graph[$0].undo != nil && !index[$0].isAfterReply }
   }
 
-  /// The same, even if the caller then goes without a result that it needs.
+  private func dependsOnAnswer(_ wired: WiredCall) -> Bool {
+    guard case .call(let call) = graph[wired.step].verb else { return false }
+    return call.isAwaited && call.onError != .ignore
+  }
+
+  /// Like `message(insteadOf:_:)`, even if the caller then goes without a result that it needs.
   func rerouting(_ wired: WiredCall, through kind: ChannelKind, settings: [YamlValue.Entry] = []) -> Change? {
     let (callee, handler, step) = (graph[wired.to], graph[wired.callee], graph.part(wired.step))
     let isOnlyCaller = index.callers(of: wired.callee) == [wired.step]
@@ -181,7 +186,7 @@ extension Proposer {
     guard case .call(let call) = graph[wired.step].verb, !graph.steps.contains(where: { $0.parent == wired.step }),
       !handlesOutcome(of: wired.step)
     else { return true }
-    guard call.isAwaited, call.onError != .ignore else { return false }
+    guard dependsOnAnswer(wired) else { return false }
     var (handlers, position) = ([wired.callee], 0)
     while position < handlers.count {
       handlers += index.steps(of: handlers[position]).compactMap { graph[$0].verb.callee }.filter {
@@ -199,6 +204,7 @@ extension Proposer {
     let gatesWork =
       graph.workflow.core.contains(wired.to) && index.forwardSteps(of: wired.caller).contains { $0 > wired.step }
     return isQuery || mayRefuse || reportsFailure || gatesWork || call.cache != nil
+      || index.splitsWorkAtReply(wired.callee)
   }
 
   /// The team that owns a node's dead letters.

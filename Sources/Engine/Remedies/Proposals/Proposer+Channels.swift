@@ -23,12 +23,18 @@ extension Proposer {
 
   /// A workflow waits for an operator when its retries end. A step with an `on_error` still comes to that.
   func pause(of node: NodeID) -> Change {
-    let caught = graph[node].handlers.flatMap(index.steps).filter { !graph.catchers(of: $0).isEmpty }
+    let own = graph[node].handlers.flatMap(index.steps)
+    let caught = own.filter { !graph.catchers(of: $0).isEmpty }
     let exempt = caught.filter { graph[$0].verb.callee != nil || graph[$0].verb.isActivity }
     let settings =
       [set("exhausted", "pause", on: node, .pause)] + exempt.map { set("exhausted", "fail", on: $0, .pause) }
-    return Change(.pause, graph[node].name, settings.flatMap(\.operations)).costing(
-      exempt == caught ? .edit : .lastResort)
+    var change = Change(.pause, graph[node].name, settings.flatMap(\.operations))
+    if own.contains(where: { !exempt.contains($0) && graph.canGiveUp(at: $0) && mayOutlastCaller($0) }) {
+      // Beside a new `work`, it takes the place of the same note of that edit.
+      let isNewlyDurable = draft.changes.contains { $0.kind == .durable && $0.subject == graph[node].name }
+      change = warningOfLateWork(change, beside: isNewlyDurable ? "work" : "exhausted", of: node)
+    }
+    return change.costing(exempt == caught ? .edit : .lastResort)
   }
 
   func deadLetters(for reading: Consumption) -> Proposal {
@@ -44,7 +50,8 @@ extension Proposer {
   private func deadLetterQueue(for reading: Consumption) -> Change {
     let id = reading.reader.channel
     let queue = set("dlq", "true", on: id, .deadLetters)
-    let parking = Change(.deadLetters, queue.subject, queue.operations + index.consumptions(of: id).flatMap(patience))
+    let settings = queue.operations + index.consumptions(of: id).flatMap(patience) + addedVersions(behind: id)
+    let parking = Change(.deadLetters, queue.subject, settings)
     if let join = index.consumptions(of: id).map(\.node).first(where: isJoin) {
       var change = parking.costing(.lastResort)
       change.assumption = "`\(clipped(join.name))` still finds the partner of a record that is redriven"
@@ -58,6 +65,15 @@ extension Proposer {
     return expectedOrder(of: id) == nil ? change : change.costing(.lastResort)
   }
 
+  /// The versions that earlier edits gave to the consumers' writes. They make a redrive safe, so the edit that parks
+  /// records repeats them: pruning could otherwise keep it and drop them.
+  private func addedVersions(behind id: ChannelID) -> [Change.Operation] {
+    let steps = index.work(of: index.consumers(of: id).flatMap(index.steps)).map { graph.part($0) }
+    return draft.changes.filter { $0.kind == .version }.flatMap(\.operations).filter {
+      if case .set(let part, _, _) = $0 { steps.contains(part) } else { false }
+    }
+  }
+
   /// A consumer with `on_error: retry` is meant to wait out an outage. The default limit of a `dlq` would end that
   /// within minutes, so it gets about an hour.
   private func patience(of reading: Consumption) -> [Change.Operation] {
@@ -66,7 +82,14 @@ extension Proposer {
     let limit = setShared("max_deliveries", "10", for: reading, .deadLetters).operations
     guard reader.backoff?.total(ofRetries: 9) ?? .zero < .hours(1) else { return limit }
     let waits = YamlValue.list(Self.firstWaits.map(YamlValue.duration))
-    return limit + setShared("backoff", waits, for: reading, .deadLetters).operations
+    let backoff = setShared("backoff", waits, for: reading, .deadLetters).operations
+    let channel = Change.Part.channel(reading.channel.name)
+    // A cap shows in the graph only once there is a backoff.
+    guard draft.writes("max_backoff", of: channel), let longest = Self.firstWaits.last,
+      let edited = draft.editing(backoff)?.reloaded?.graph,
+      let cap = edited.reader(reading.handler, of: reader.channel).backoff?.limit, cap < longest
+    else { return limit + backoff }
+    return limit + backoff + [.set(channel, "max_backoff", .duration(longest))]
   }
 
   /// True for a stream job that matches the records of several channels. It goes on past one that is parked.
@@ -84,8 +107,9 @@ extension Proposer {
   /// The field by which a consumer relies on the order of the channel's records.
   private func neededOrder(of id: ChannelID) -> NameID? {
     let keys = [graph[id].key].compactMap(\.self) + index.publishers(to: id).compactMap { graph[$0].verb.key }
-    guard !graph.isOnPlatform, index.consumptions(of: id).contains(where: \.blocksOnFailure),
-      let key = expectedOrder(of: id) ?? keys.first, fields.groupsRequests(key)
+    // Not by how the consumers fail now: an earlier edit may have changed that, and be pruned later.
+    guard !graph.isOnPlatform, graph[id].isOrdered, let key = expectedOrder(of: id) ?? keys.first,
+      fields.groupsRequests(key)
     else { return nil }
     let effects = index.work(of: index.consumers(of: id).flatMap(index.steps)).filter {
       graph[$0].effect != nil || graph[$0].isTransition && graph[$0].row?.isGuarded == false

@@ -154,7 +154,8 @@ extension Proposer {
     !index[step].isAfterReply
       && index.callers(of: graph[step].handler).contains { id in
         guard case .call(let call) = graph[id].verb else { return false }
-        return call.isAwaited && call.timeout != .forever && graph.retry(of: id) != .forever
+        return call.isAwaited && call.timeout != .forever
+          && ([id] + graph.bodies(around: id)).allSatisfy { graph.retry(of: $0) != .forever }
       }
   }
 

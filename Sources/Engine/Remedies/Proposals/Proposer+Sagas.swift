@@ -30,13 +30,18 @@ extension Proposer {
     return workflows.compactMap { node in
       let own = graph[node].handlers.flatMap(index.steps)
       guard !plansForFailure(node), own.contains(where: graph.canGiveUp(at:)),
-        !own.contains(where: index.canRefuse)
+        !graph[node].handlers.contains(where: canRefuseBegunWork)
       else { return nil }
       let retries = graph[node].policy.retry == .times(0) ? [set("retry", "3", on: node, .retry)] : []
-      return retries + own.flatMap(boundedAttempts) + keys(toRepeat: own) + [
-        set("exhausted", "pause", on: node, .pause)
-      ]
+      return retries + own.flatMap(boundedAttempts) + keys(toRepeat: own) + [pause(of: node)]
     }
+  }
+
+  /// False for a check or a claim before the work: to refuse there leaves nothing to take back.
+  private func canRefuseBegunWork(in handler: HandlerID) -> Bool {
+    let work = graph[handler].steps.drop { !index.changesSomething($0) }
+    let beginsWithRowWrite = work.first.map { graph[$0].writesRow } ?? false
+    return work.dropFirst(beginsWithRowWrite ? 1 : 0).contains(where: index.canRefuse)
   }
 
   /// True if the design says what happens when this workflow gives up. A pause would bypass that.
@@ -83,7 +88,9 @@ extension Proposer {
       }
     }
     // If the caller never abandons the call, its `undo` cannot overtake it, so an unnamed handler can stay as it is.
-    guard graph[call.handler].name != nil || graph.canAbandonCall(at: id) else {
+    // But only the callee can write to its database.
+    let writes = effects(of: call.handler).contains(where: isWrite)
+    guard graph[call.handler].name != nil || graph.canAbandonCall(at: id) || writes else {
       return [[inventing(set("undo", opposite(of: first), on: id, .undo), at: id, for: [first])]]
     }
     return existing + [[newHandler(undoing: id, call)]]
@@ -127,9 +134,8 @@ extension Proposer {
       change.burden = outside.contains { finality(of: $0) == .notice } ? .lastResort : .newCapability
     }
     // Where nothing can refuse, the work can be finished. To undo it would take back credits that were paid for.
-    let canRefuse = index.steps(of: graph[step].handler).contains(where: index.canRefuse)
     let isSagaAsWritten = plansForFailure(graph.node(of: step)) && hasOnlyWrittenUndos
-    if !canRefuse, !isSagaAsWritten { change.burden = .lastResort }
+    if !canRefuseBegunWork(in: graph[step].handler), !isSagaAsWritten { change.burden = .lastResort }
     return change
   }
 

@@ -5,6 +5,7 @@ import Documents
 import LabEngine
 import Primitives
 import ProgressGraph
+import Text
 
 /// Remedies for a node's own work: transactions, durability and the order of its steps.
 extension Proposer {
@@ -18,6 +19,9 @@ extension Proposer {
       let limits = control == .durable ? own.compactMap(retryLimit) : []
       let settings = [set("work", .word(control.rawValue), on: id, kind)] + limits
       var change = Change(kind, graph[id].name, settings.flatMap(\.operations))
+      if control == .durable, own.contains(where: beginsAfterCallerGaveUp) {
+        change = warningOfLateWork(change, beside: "work", of: id)
+      }
       // A saga that is written without a journal needs one, whatever else is wrong with it.
       if control == .durable, hasOnlyWrittenUndos, own.contains(where: { graph[$0].undo != nil }) {
         change.burden = .newPart
@@ -36,30 +40,71 @@ extension Proposer {
   /// A durable node retries without limit by default. That would switch off a fallback, or do the work long after its
   /// caller has given up.
   private func retryLimit(at step: StepID) -> Change? {
-    guard graph.policy(of: step).retry == nil, graph.retry(of: step) == .times(0), graph[step].verb.callee != nil else {
-      return nil
-    }
+    guard takesDefaultRetry(step) else { return nil }
     if fallsBackInOutage(step) || graph[step].verb.onError == .ignore { return set("retry", "0", on: step, .durable) }
     return hasImpatientCaller(step) && mayEndInError(step) ? set("retry", "3", on: step, .durable) : nil
+  }
+
+  private func takesDefaultRetry(_ step: StepID) -> Bool {
+    graph.policy(of: step).retry == nil && graph.retry(of: step) == .times(0) && graph[step].verb.callee != nil
+  }
+
+  /// True for a call that an outage now refuses before anything has changed, and that a durable node would retry
+  /// until after its caller's timeout.
+  private func beginsAfterCallerGaveUp(_ step: StepID) -> Bool {
+    takesDefaultRetry(step) && retryLimit(at: step) == nil && !graph.isCompensation(step)
+      && changes(before: step).isEmpty && mayOutlastCaller(step)
+  }
+
+  /// Like `hasImpatientCaller`, but also behind callers that wait without a limit, as a gateway may.
+  func mayOutlastCaller(_ step: StepID) -> Bool {
+    var (waiting, position) = ([step], 0)
+    while position < waiting.count {
+      let id = waiting[position]
+      if hasImpatientCaller(id) { return true }
+      let callers = index[id].isAfterReply ? [] : index.callers(of: graph[id].handler)
+      waiting += callers.filter { caller in
+        guard case .call(let call) = graph[caller].verb else { return false }
+        return call.isAwaited && !waiting.contains(caller)
+      }
+      position += 1
+    }
+    return false
+  }
+
+  /// A user who is shown a failure tries again, and then has paid twice when the outage ends.
+  func warningOfLateWork(_ change: Change, beside key: String, of node: NodeID) -> Change {
+    let name = graph[node].name
+    let note = "it goes on after a timeout: show the request as pending and send no new one"
+    var late = Change(change.kind, name, change.operations + [.annotate(.node(name), key, heading: "in code", note)])
+    late.assumption = "the callers of `\(clipped(name))` treat a timeout as pending, not as a failure"
+    return late
   }
 
   /// True if an error at the step is better than a late success: nothing has changed yet, or all earlier changes have
   /// an `undo`.
   private func mayEndInError(_ step: StepID) -> Bool {
-    func changes(_ id: StepID) -> Bool {
-      index.changesSomething(id) || [.wait, .signal].contains(graph[id].verb.category)
-    }
-    let handler = graph[step].handler
-    // A block counts by the steps in it.
-    let begun = index.steps(of: handler).filter {
-      $0 < step && !graph.isCompensation($0) && changes($0)
-        && [.effect, .message, .call, .wait, .signal].contains(graph[$0].verb.category)
-        && !graph.nesting(of: step).contains($0)
-    }
+    let begun = changes(before: step)
     guard !graph.isCompensation(step), begun.allSatisfy({ graph[$0].undo != nil }) else { return false }
     if !begun.isEmpty || graph[step].undo != nil { return true }
     // A failed run stays failed, so the retries of a caller would no longer start the work again.
-    return !changes(step) && index.callers(of: handler).allSatisfy { graph.retry(of: $0) == .times(0) }
+    let calls = index.callers(of: graph[step].handler).flatMap { [$0] + graph.bodies(around: $0) }
+    return !isChange(step) && calls.allSatisfy { graph.retry(of: $0) == .times(0) }
+  }
+
+  private func changes(before step: StepID) -> [StepID] {
+    index.steps(of: graph[step].handler).filter {
+      $0 < step && !graph.isCompensation($0) && isChange($0) && !graph.nesting(of: step).contains($0)
+    }
+  }
+
+  private func isChange(_ step: StepID) -> Bool {
+    switch graph[step].verb.category {
+    case .wait, .signal: true
+    case .effect, .message, .call: index.changesSomething(step)
+    // A block counts by the steps in it.
+    case .query, .checkpoint, .reply, .exit, .group: false
+    }
   }
 
   /// True for a node that passes each request on to one other node, apart from queries. It has no work to resume, so a
@@ -186,16 +231,18 @@ extension Proposer {
       guard graph[id].guarantee == .exactlyOnce else {
         return ["exactly_once", "at_least_once"].map { [set("guarantee", $0, on: id, .guarantee)] }
       }
-      func timeout(_ value: YamlValue) -> Change {
-        var change = set("transaction_timeout", value, on: id, .guarantee)
-        change.assumption = "the broker lets a transaction stay open that long"
+      func timeout(_ length: SimDuration?) -> Change {
+        var change = set("transaction_timeout", length.map(YamlValue.duration) ?? "none", on: id, .guarantee)
+        change.assumption =
+          length == nil
+          ? "no outage outlasts the real transaction timeout" : "the broker lets a transaction stay open that long"
         return change
       }
       guard let current = graph[id].transactionTimeout ?? graph[id].openTransactionLimit else { return [] }
-      guard let outage = [run?.outage, graph.maxOutage].compactMap(\.self).max() else { return [[timeout("none")]] }
+      guard let outage = [run?.outage, graph.maxOutage].compactMap(\.self).max() else { return [[timeout(nil)]] }
       // Without `max_outage`, the search finds an outage that outlasts any timeout.
-      let longer = outage.withMargin > current ? [[timeout(.duration(outage.withMargin))]] : []
-      return longer + [[timeout("none").costing(.lastResort)]]
+      let longer = outage.withMargin > current ? [[timeout(outage.withMargin)]] : []
+      return longer + [[timeout(nil).costing(.lastResort)]]
     }
   }
 }

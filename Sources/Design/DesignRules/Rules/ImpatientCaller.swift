@@ -10,9 +10,10 @@ enum ImpatientCaller: Rule {
     what: """
       An awaited call's `timeout` is shorter than the handler's worst-case time, including all downstream attempts and \
       backoffs (M8). A retried call to a durable node is exempt if it joins the run that it started. A durable caller \
-      is checked unless `late` accepts a late result or the callee is durable too. With `attempts: server`, its own \
-      steps are checked too. A `timeout` below a function's written `max_runtime` is a warning, because the function \
-      may finish sooner. So is a `within` that is shorter than the callee's time, unless an `on_error` catches it.
+      gets no error for a call if `late` accepts a late result or the callee is durable too. With `attempts: server`, \
+      its own steps are checked too. For any caller, a `timeout` below a function's written `max_runtime` is a \
+      warning, because the function may finish sooner. So is a `within` that is shorter than the callee's time, unless \
+      an `on_error` catches it.
       """,
     onPlatform: .init(
       what: """

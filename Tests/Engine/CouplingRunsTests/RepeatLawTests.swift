@@ -9,13 +9,17 @@ import Testing
 
 /// Method: the effects that the runs of a whole check repeat are compared with what `coupling` and the map say.
 @Suite struct RepeatLawTests {
-  /// By input: how one difference begins, and its reason.
+  /// By input: one difference, and its reason.
   private static let exceptions: [String: (String, Comment)] = [
     "video-transcode/one-function.yaml": (
       "only the map repeats published", "the step has no key, but a second attempt exceeds `max_runtime` before it"
     ),
     "late-cache-fill/fill-if-untouched.yaml": (
-      "coupling misses entry", "its estimate trusts the conditional write, so it tries no race with a duplicate"
+      """
+      coupling misses entry under ["{duplicate: user -> api}", \
+      "{hold: api, before: get/entry, until: update/entry, nth: 2}", \
+      "{hold: api, after: update/entry, until: get/entry}"]
+      """, "its estimate trusts the conditional write, so it tries no race with a duplicate"
     ),
   ]
 
@@ -53,8 +57,8 @@ import Testing
     if answers.study.report.repeats.isComplete { differences += mildVerdicts(in: answers) }
     if answers.search.isComplete { differences += falseAlarms(in: answers) }
     if let (known, reason) = Self.exceptions[String(name.prefix { $0 != "\n" })] {
-      withKnownIssue(reason) { #expect(!differences.contains { $0.hasPrefix(known) }) }
-      differences.removeAll { $0.hasPrefix(known) }
+      withKnownIssue(reason) { #expect(!differences.contains(known)) }
+      differences.removeAll { $0 == known }
     }
     #expect(differences.isEmpty, "\(name)")
     guard answers.study.report.repeats.isComplete else { return .skipped("coupling was cut short") }

@@ -131,7 +131,8 @@ extension Article {
     "place on the plane": "M28", "idempotent and never asked again": "HW207", "time-outs that are not nested": "HW303",
     "parked work without an owner": "HW104", "no way out for a record that always fails": "HW103",
     "replication can lose what it confirmed": "HW105", "nobody tracks completion": "HW402",
-    "the field of a lock, or the size of a fault": "by",
+    "the field of a lock, or the size of a fault": "by", "the steps that run if a row has been written": "found",
+    "the steps that run if a row has not been written": "missing", "fields that two requests never share": "unique",
   ]
 
   /// With what `headway fix` tries against it, and its edit of the example. That takes runs, so no list has it.

@@ -83,8 +83,8 @@ import Testing
     disk, load or two faults. The error also stays:
 
     - in `lint`, in infrastructure files, and if you have configured the rule's severity;
-    - if the search is incomplete, tried only representatives, or left something out, such as a group of entry points, \
-    a combination of branches, or a kind of fault that the rule needs;
+    - if the search is incomplete, tried only representatives, or left out a single fault or a path, such as a \
+    group of entry points, a combination of branches, or a kind of fault that the rule needs;
     - if no run reached an input, a handler or an effect of the nodes that the finding names;
     - under `max_outage`, for HW102, HW109 and HW403;
     - if the node is a client or `managed`, or has work that only a fault starts, such as an `undo` or a dead letter.
@@ -104,7 +104,7 @@ import Testing
       `headway explain HW201` explains a rule, with a design that fails and one that passes. \
       To accept a finding, add a [waiver](graph-file.md#waivers). \
       A rule without an entry "In infrastructure files" applies to [those](repositories.md) only once an overlay \
-      has `expect`.
+      has `expect`. Here, `workflow` and `budgets` count as `expect`.
 
       \(rulesAndRuns)
 

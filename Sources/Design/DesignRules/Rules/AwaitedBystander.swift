@@ -8,7 +8,7 @@ enum AwaitedBystander: Rule {
     code: "HW307", title: "indirect edge made synchronous", grade: .warning,
     what: """
       A core node awaits a call to a node outside `workflow.core`, and no `on_error` catches its errors. A call in an \
-      `undo` or a fallback is exempt.
+      `undo` or a fallback is exempt, as is one that an engine's server answers.
       """,
     why: """
       If the CRM is down, customers cannot buy, although the purchase does not need it. Each such call lowers the \

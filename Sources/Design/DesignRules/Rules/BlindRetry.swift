@@ -7,10 +7,10 @@ enum BlindRetry: Rule {
     code: "HW204", title: "blind retry to a third party", grade: .error,
     what: """
       A call to an external node with `idempotency: false` can be repeated, by its `retry` or because its caller runs \
-      again, without a status check. The node has no steps, or one that nothing deduplicates. A status check is an \
-      earlier `read` without `row`, named after the called node or its effect. It must run before every attempt, so it \
-      does not count if the call has `retry` or a journal replays the `read`. A block with `retry` repeats the call \
-      too, and must contain the `read`.
+      again, without a status check or a row that skips the call. The node has no steps, or one that nothing \
+      deduplicates. A status check is an earlier `read` without `row`, named after the called node or its effect. It \
+      must run before every attempt, so it does not count if the call has `retry` or a journal replays the `read`. A \
+      block with `retry` repeats the call too, and must contain the `read`.
       """,
     why: """
       After a timeout, the caller cannot know whether the request succeeded. Without an idempotency key the provider \

@@ -7,20 +7,21 @@ enum DualWrite: Rule {
   static let guide = RuleGuide(
     code: "HW201", title: "dual write", grade: .error,
     what: """
-      A handler writes to its database and sends a message, but not in the same `tx`. Durable nodes that resume their \
-      runs, transactional nodes, stream jobs, externals and clients are exempt. So is a handler that writes first, \
-      deduplicates the write, and is retried until it is done: by a durable caller that never gives up, or by a \
-      channel with a `dlq` and a `redrive` owner. It must have no branch or condition by which a retry could skip the \
-      message. A polling relay is exempt too: an `every` handler whose only write is its last step, right after its \
-      messages. A status update right before a message is a warning, unless a redelivery sends the message again or a \
-      scan selects that status. A client's retries do not count.
+      A handler writes to its database and sends a message, and neither is in a `tx` that has both kinds of step. \
+      Durable nodes that resume their runs, transactional nodes, stream jobs, externals and clients are exempt. So is \
+      a handler that writes first, deduplicates the write, and is retried until it is done: by a durable caller that \
+      never gives up, or by a channel with a `dlq` and a `redrive` owner. It must have no branch or condition by which \
+      a retry could skip the message. A polling relay is exempt too: an `every` handler whose only write is its last \
+      step, right after its messages. A status update right before a message is a warning, unless a scan selects that \
+      status. It counts only if a retry would skip the message, or a client, an external or a scan starts the handler. \
+      A client's retries do not count.
       """,
     onPlatform: .init(
       what: """
         Applies without `expect`, but only to a function that an API calls: behind a queue, the redelivery completes \
-        both halves. With `expect`, it applies to all steps that are not guessed. The change event of a table does not \
-        protect a message that the function sends itself. A finding that depends on a guess is a warning, and a \
-        guessed write to a bucket does not count.
+        both halves. With `expect`, it also applies to all steps that are not guessed. The change event of a table \
+        does not protect a message that the function sends itself. A finding that depends on a guess is a warning, and \
+        a guessed write to a bucket does not count.
         """,
       why: """
         A function can time out, or be refused by SQS, SNS or EventBridge, after it has written its item. Nothing \

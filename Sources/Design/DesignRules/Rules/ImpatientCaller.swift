@@ -8,12 +8,12 @@ enum ImpatientCaller: Rule {
   static let guide = RuleGuide(
     code: "HW303", title: "timeouts that are not nested", grade: .error,
     what: """
-      An awaited call's `timeout` is shorter than the handler's worst-case time, including all downstream attempts and \
-      backoffs (M8). A retried call to a durable node is exempt if it joins the run that it started. A durable caller \
-      gets no error for a call if `late` accepts a late result or the callee is durable too. With `attempts: server`, \
-      its own steps are checked too. For any caller, a `timeout` below a function's written `max_runtime` is a \
-      warning, because the function may finish sooner. So is a `within` that is shorter than the callee's time, unless \
-      an `on_error` catches it.
+      An awaited call's `timeout` is shorter than the handler's worst-case time to its reply, including all downstream \
+      attempts and backoffs (M8). A retried call to a durable node is exempt if it joins the run that it started. A \
+      durable caller gets no error for a call if `late` accepts a late result or the callee is durable too. With \
+      `attempts: server`, its own steps are checked too. For any caller, a `timeout` below a function's written \
+      `max_runtime` is a warning, because the function may finish sooner. So is a `within` that is shorter than the \
+      callee's time, unless an `on_error` catches it.
       """,
     onPlatform: .init(
       what: """

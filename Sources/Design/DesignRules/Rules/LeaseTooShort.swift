@@ -13,15 +13,16 @@ enum LeaseTooShort: Rule {
       `max_hold`, or else a queue's `lease`. Topics are checked if they have a `product`, `max_hold` or batches, or a \
       consumer with `ack: end`. Other durable nodes are exempt, because they accept a record at once. So are stream \
       jobs, and consumers that acknowledge before the work. A function's `max_runtime`, where it is written, counts as \
-      its worst case. With `delays: consumer`, the `delay` of a message must be shorter than the hold, too. A poll is \
-      a batch.
+      its worst case. With `delays: consumer`, the `delay` of a message must not exceed the hold either. A poll is a \
+      batch; a durable node counts one record.
       """,
     onPlatform: .init(
       what: """
-        Only SQS queues that trigger a function are checked. It is an error if the visibility timeout is shorter than \
-        the function's timeout, because Lambda rejects such a mapping. AWS recommends six times the function's \
-        timeout, plus the batching window. Less than that is a warning if the queue has the default, or less than \
-        twice the timeout plus the window; else it is a note. A visibility timeout that is not known is not judged.
+        Only SQS queues that a function reads are checked. It is an error if the visibility timeout is shorter than \
+        the function's timeout, because Lambda rejects such a mapping; if the function may poll the queue itself, a \
+        warning. For a mapping, AWS recommends six times the function's timeout, plus the batching window. Less than \
+        that is a warning if the queue has the default, or less than twice the timeout plus the window; else, without \
+        `expect`, a note. A visibility timeout that is not known is not judged.
         """, isReproducible: false,
       why: """
         The visibility timeout runs from the moment that Lambda receives a message: during the batching window, while \

@@ -11,9 +11,9 @@ enum ParkedWithoutOwner: Rule {
     onPlatform: .init(
       what: """
         A warning if the dead-letter queue of a queue, function, stream, rule or subscription has neither a consumer \
-        nor an alarm that can fire. An alarm without an action, or one whose queue or metric is not known, \
-        gives a note instead. So does a queue that nothing in these files reads, because its alarm is usually \
-        declared with its consumer, and an alarm on the errors of every consumer.
+        nor an alarm that can fire. An alarm without an action, or one whose queue or metric is not known, gives a \
+        note instead. Without `expect`, so does a source queue that nothing in these files reads, because the alarm is \
+        usually declared with its consumer, and an alarm on the errors of every consumer.
         """,
       why: """
         Nothing in AWS reports that a dead-letter queue has messages, and it deletes them after 14 days at the latest. \

@@ -9,11 +9,11 @@ enum PoisonWithoutParking: Rule {
     code: "HW103", title: "poison record without a dead-letter queue", grade: .warning,
     what: """
       A queue or topic has no `dlq`, so a consumer retries a failing record forever, or drops it after \
-      `max_deliveries` (with a `product`, that is HW110). With `counts: crashes` a failure never reaches the limit. \
-      This is an error if a core node reads the records in order: from a FIFO queue, or from a topic without `fifo: \
-      false`. An SQS queue is also reported if a failing message expires before it reaches its `dlq`. Exempt are \
-      `on_error: skip` or `skip_rest`, `skip_poison: drop`, `ack: before` or `poll`, and durable nodes without `ack: \
-      end`. A reader with `on_error: later` blocks nothing.
+      `max_deliveries` (with a `product`, that is HW110). With `counts: crashes` a failure never reaches the limit, \
+      whatever `dlq` and `skip_poison` say. This is an error if a core node reads the records in order: from a FIFO \
+      queue, or from a topic without `fifo: false`. An SQS queue is also reported if a failing message expires before \
+      it reaches its `dlq`. Exempt are dead-letter queues, `on_error: skip` or `skip_rest`, `skip_poison: drop`, `ack: \
+      before` or `poll`, and durable nodes without `ack: end`. A reader with `on_error: later` blocks nothing.
       """,
     onPlatform: .init(
       what: """

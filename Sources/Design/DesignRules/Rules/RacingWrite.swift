@@ -7,14 +7,15 @@ enum RacingWrite: Rule {
   static let guide = RuleGuide(
     code: "HW212", title: "race between a read and its write", grade: .error,
     what: """
-      A handler reads a row and then writes it without `if: unchanged`, and its node can run two attempts for that row \
-      at once: it is durable or its `concurrency` or `instances` is above one, and neither `serial` nor an ordered \
-      channel uses the row's field. A conditional write does not protect an `effect` without a key that comes before \
-      it, or that also runs after the write was rejected. Steps behind a claim on any row with the same field are \
-      safe. A flag is exempt: a row with one write, which runs only if the row is missing, where that write and all \
-      other work after the read, also in callees, have the row's field as their `key`. So is a read whose decision is \
-      made again under the row's lock. The rows of a stream job cannot race. A row in memory races within one \
-      instance, and is reported only if that repeats an effect.
+      A handler reads a row and then writes it without `if: unchanged`, `from`, `add` or a `tx` that isolates both, \
+      and its node can run two attempts for that row at once: it is durable or its `concurrency` or `instances` is \
+      above one, and neither `serial` nor an ordered channel serializes the attempts by the row's field. A conditional \
+      write does not protect an `effect` without a key that comes before it, or that also runs after the write was \
+      rejected. Steps behind a claim on any row with the same field are safe. A flag is exempt: a row with one write, \
+      which runs only if the row is missing, where that write and all other work after the read, also in callees, have \
+      the row's field as their `key`. So is a read whose decision is made again under the row's lock. The rows of a \
+      stream job cannot race. A row in memory races within one instance, and is reported only if that repeats an \
+      effect.
       """,
     why: """
       Both attempts see the same state and both act on it, so one update is lost or the work is done twice. It takes \

@@ -9,8 +9,8 @@ enum RetryStorm: Rule {
   static let guide = RuleGuide(
     code: "HW304", title: "retry amplification", grade: .warning,
     what: """
-      Retries along a chain of awaited calls can turn one request into more than \(Int(most)) at the last node (M9). \
-      The `retry` of a block multiplies those of its calls. The calls of a durable node do not count.
+      Limited retries along a chain of awaited calls can turn one request into more than \(Int(most)) at the last node \
+      (M9). The `retry` of a block multiplies those of its calls. A chain ends at a `reply`, and at a durable node.
       """,
     why: """
       Retries at each level multiply. The last service is already overloaded when it receives ten times its usual \

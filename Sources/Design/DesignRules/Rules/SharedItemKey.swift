@@ -7,9 +7,9 @@ enum SharedItemKey: Rule {
     code: "HW214", title: "one key for several items or turns", grade: .warning,
     what: """
       An effect, a write or a deduplicated call runs for each item of an `each` or each turn of a loop, but has a \
-      `key` that is not that step's `by`. This includes the handlers that the items call or send to. An effect that \
-      `once` counts by its key is exempt. So are a write with `version` or in a stream job, and a branch that ends the \
-      handler from a loop.
+      `key` that is not that step's `by`. This includes the unconditional steps of handlers that the items call or \
+      send to. An effect that `once` counts by its key is exempt. So are a write with `version` or in a stream job, \
+      and a branch that ends the handler from a loop.
       """,
     why: """
       The receiver skips every key that it has seen. With the order's id as the key of each part, only the first part \

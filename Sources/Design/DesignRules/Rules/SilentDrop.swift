@@ -16,9 +16,9 @@ enum SilentDrop: Rule {
       what: """
         A warning with the code `LOST` if events are discarded at a retry limit, because there is no destination for \
         failures. A function that only schedules, logs or alarms start is exempt: it gets a note if it has no alarm, \
-        unless it runs more than twice a day. One that only buckets start gets a note if an alarm watches its errors, \
-        and it has no `effect` without a key. Once an overlay has `expect`, the other channels are checked as in a \
-        graph file.
+        unless it runs more than twice a day. Without `expect`, one that only buckets start gets a note if an alarm \
+        watches its errors, and it has no `effect` without a key. With `expect`, the other channels are checked as in \
+        a graph file.
         """,
       why: """
         S3, SNS and EventBridge invoke a function asynchronously. Lambda tries such an event 3 times within a few \

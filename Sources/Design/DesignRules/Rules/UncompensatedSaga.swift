@@ -8,11 +8,11 @@ enum UncompensatedSaga: Rule {
     code: "HW403", title: "saga without compensation", grade: .error,
     what: """
       An `all_or_none` group spans several nodes, and one member has no `undo` or `compensated_by` entry although a \
-      later step can fail. A durable node that retries forever, or pauses, cannot fail. Nor can the consumer of a \
-      channel with a `dlq` and a `redrive` owner, if nothing from there on can refuse, skip or drop the work, and the \
-      message is sent from an outbox or by another such consumer. A warning is given where a \
-      durable saga gives up on a call that can still succeed: the call has no `undo`, or no step `cancels` its effect. \
-      A `within` and `busy: replace` can end any run, and an error that `on_error` catches is no failure.
+      later step can fail. A call or effect that a durable node retries forever, or pauses at, cannot fail. Nor can \
+      the consumer of a channel with a `dlq` and a `redrive` owner, if nothing from there on can refuse, skip or drop \
+      the work, and the message is sent from an outbox or by another such consumer. A warning is given where a durable \
+      saga gives up on a call that can still succeed: the call has no `undo`, or no step `cancels` its effect. A \
+      `within` and `busy: replace` can end any run, and an error that `on_error` catches is no failure.
       """,
     why: """
       No transaction spans two services. When the third step fails, the first two have already happened: the card is \

@@ -8,7 +8,7 @@ enum UndoListInMemory: Rule {
     code: "HW405", title: "undo list in memory", grade: .error,
     what: """
       A node that is not durable, or has `on_restart: abandon`, has an `undo`, and no `read` of its stored state \
-      before it. A `read` that only stops when it finds its row does not count.
+      before it. A `read` of a row counts only if its `found` does more than stop.
       """,
     why: """
       Compensating in a `catch` block passes every test, because the process survives in tests. In production, the \

@@ -8,13 +8,13 @@ enum UnprotectedWork: Rule {
     code: "HW202", title: "unprotected work behind at-least-once", grade: .error,
     what: """
       A handler can run twice for one trigger, and has a `write` or `effect` that nothing deduplicates: no `key`, \
-      `version`, `tx` inbox or `work` (`transactional` covers only writes). This applies to consumers of queues and \
-      topics, to nodes called with `retry` or by a durable node, to a `cron` trigger in several instances, and to \
-      everything they call, except externals (HW204) and stream jobs (HW503). A `read` that skips the step when it \
-      finds a row deduplicates too, if that row is written before or with the step and cannot race (HW212). A `write` \
-      that sets a row without reading it is exempt, unless `once` or `at_most_once` names it, or `never` has `DUP`. A \
-      block with `retry` repeats its steps when a later one fails, also in a durable node. A row in memory does not \
-      deduplicate.
+      `version`, `tx` inbox or `work` (`transactional` covers only writes). This applies to consumers that can get a \
+      record again, to scans, to nodes whose call a `retry` or a resumed durable run repeats, to a `cron` trigger in \
+      several instances, and to everything they call, except externals (HW204), compensations (HW404) and stream jobs \
+      (HW503). A `read` that skips the step when it finds a row deduplicates too, if that row is written before or \
+      with the step and cannot race (HW212). A `write` with `to` is exempt. So is one that sets a row without reading \
+      it, unless `once` or `at_most_once` names it, or `never` has `DUP`. A block with `retry` repeats its steps when \
+      a later one fails, also in a durable node. A row in memory does not deduplicate.
       """,
     onPlatform: .init(
       what: """

@@ -7,8 +7,9 @@ enum UnrecordedEffect: Rule {
   static let guide = RuleGuide(
     code: "HW510", title: "effect outside the journal", grade: .error,
     what: """
-      A step of a durable node has `recorded: false` and changes something without a `key`. It is an error if a \
-      `wait` follows, because then it is repeated without any fault; otherwise a warning.
+      A step of a durable node has `recorded: false` and sends a message, or changes something without a `key` or \
+      `version`. It is an error if a `wait` follows, because then it is repeated without any fault; otherwise a \
+      warning.
       """,
     why: """
       A durable run resumes by replaying its code from the first line. Recorded steps return their stored result. \

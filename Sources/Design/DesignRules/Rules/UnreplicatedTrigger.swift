@@ -13,7 +13,7 @@ enum UnreplicatedTrigger: Rule {
       or anything under `weaken`. It is a warning if the log is the default of a replicated `product`.
       """,
     onPlatform: .init(
-      what: "Applies without `expect`, to every channel with a consumer, such as a queue on a single broker.",
+      what: "Applies without `expect`, to channels with a consumer, such as a queue on a single broker.",
       why: """
         A single-instance broker of Amazon MQ runs in one Availability Zone. An MSK cluster loses acknowledged records \
         if one replica may acknowledge them, or if a replica that is behind may become the leader.

@@ -8,7 +8,8 @@ enum UnstoredWaiter: Rule {
     what: """
       A node that is neither durable nor a client waits for a signal or sends with `reply_to`, without first storing \
       anything to match the reply to. Also reported: a `wait` for a signal with no `timeout` and no `within` around \
-      it. A wait `from: outside` needs no time limit, because the design assumes that a person answers.
+      it, except in a client. A wait `from: outside` needs no time limit, because the design assumes that a person \
+      answers.
       """,
     onPlatform: .init(
       what: """

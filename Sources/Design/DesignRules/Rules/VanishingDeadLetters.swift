@@ -15,8 +15,8 @@ enum VanishingDeadLetters: Rule {
       """,
     onPlatform: .init(
       what: """
-        A warning with the code `LOST` if the dead-letter queue of a standard SQS queue has a shorter retention than \
-        that queue. Equal retentions are reported only once an overlay has `expect`, as in a graph file.
+        Without `expect`, a warning with the code `LOST` if the dead-letter queue of a standard SQS queue has a \
+        shorter retention than that queue. With `expect`, as in a graph file, so equal retentions count too.
         """,
       why: """
         A message of a standard queue keeps its age when SQS moves it. After a backlog, it can be older than the \

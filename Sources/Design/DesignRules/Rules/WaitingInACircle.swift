@@ -7,8 +7,8 @@ enum WaitingInACircle: Rule {
   static let guide = RuleGuide(
     code: "HW302", title: "synchronous cycle", grade: .error,
     what: """
-      Nodes call each other in a cycle and each waits for the next, or a node waits for its own reply (M19). The calls \
-      of a durable node do not count.
+      Nodes call each other in a cycle and each waits for the next, or a node waits for its own reply (M19). Calls \
+      after a `reply`, or of a durable node, do not count.
       """,
     onPlatform: .init(
       what: """

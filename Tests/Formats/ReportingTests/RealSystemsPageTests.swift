@@ -23,18 +23,19 @@ import Testing
       "# Real systems",
       """
       `product: sqs` on a channel, or `engine: temporal` on a node, sets that system's documented defaults. They are \
-      ordinary [keys of the graph file](graph-file.md#products-and-engines), and any key that you write wins. A key \
-      that is not listed keeps Headway's own default. What a product sets for a reader or its node does not apply to a \
-      stream job, and "Also checked" has [exceptions](assumptions.md#the-defaults-of-real-clients). \
+      ordinary [keys of the graph file](graph-file.md#products-and-engines), and a key that you write wins, unless \
+      the entry says otherwise. A key that is not listed keeps Headway's own default. What a product sets for a reader \
+      or its node does not apply to a stream job, and "Also checked" has \
+      [exceptions](assumptions.md#the-defaults-of-real-clients). \
       `headway explain sqs` prints an entry with an example to run.
       """,
       """
       An entry is either verified, by running the same designs on the real system (for Kafka, on a mock broker) with \
-      the [conformance suite](conformance.md), or taken from documentation. The experiments use one server, so \
-      replication and power failures always come from documentation.
+      the [conformance suite](conformance.md), or taken from documentation. The experiments use at most one server, \
+      so replication and power failures always come from documentation.
       """,
       """
-      No product sets its broker's `jitter`. Not modelled: priorities, receive limits, a time to live for single \
+      No product sets its broker's `jitter`. Not modelled: priorities, a provider's quotas, a time to live for single \
       messages, and losses on the way to a dead-letter queue.
       """,
     ]

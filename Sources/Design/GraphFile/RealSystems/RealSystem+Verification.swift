@@ -14,7 +14,7 @@ extension RealSystem {
   var provenance: String {
     guard let verifiedAgainst else { return "Taken from documentation and source code. It was not run." }
     let command = "In a clone of Headway, `Scripts/conformance \(name)` repeats the experiments."
-    guard isVerifiedOnMock else { return "Verified against \(verifiedAgainst), on one server. \(command)" }
+    guard isVerifiedOnMock else { return "Verified against \(verifiedAgainst), on one machine. \(command)" }
     return """
       Python client verified, on a mock broker: \(verifiedAgainst). Kafka's own broker and the Java client were not \
       run, and are taken from documentation and source code. \(command)

@@ -32,7 +32,9 @@ extension RealSystem {
 extension RealSystem.Traits {
   fileprivate var sentences: [String] {
     let all: [String?] = [
-      leaseBeyondRuntime.map { "`lease` is the reader's `max_runtime` plus \($0.microseconds / 1_000_000)s." },
+      leaseBeyondRuntime.map {
+        "`lease` is the readers' longest `max_runtime` (15m if none has one) plus \($0.microseconds / 1_000_000)s."
+      },
       renewsLease ? nil : "`max_hold` equals the `lease`.",
       holdIsRuntime ? "A `max_hold` that you write is the default `max_runtime` of the node." : nil,
       deliveriesBeforeParking.map { "With a `dlq`, `max_deliveries` is \($0)." },
@@ -47,7 +49,7 @@ extension RealSystem.Traits {
       exactlyOnce.text.isEmpty ? nil : "With `guarantee: exactly_once`: `{\(exactlyOnce.text)}`",
       exactlyOnceReadsCommitted ? "With `guarantee: exactly_once`, it reads only committed records." : nil,
       keyedStartMemory.map {
-        "A start with a `key` is remembered for \($0.microseconds / SimDuration.hours(1).microseconds)h."
+        "A start by a call with a `key` is remembered for \($0.microseconds / SimDuration.hours(1).microseconds)h."
       },
     ]
     return all.compactMap { $0 }

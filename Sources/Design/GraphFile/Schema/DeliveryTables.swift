@@ -77,7 +77,7 @@ enum DeliveryTables {
     .init(
       "max_deliveries", deliveries, "Deliveries before a record is parked or, without a `dlq`, dropped.",
       default: "`none`; `5` with a `dlq`, or for a node with `skip_poison: drop`",
-      in: .derived(\Channel.maxDeliveries)),
+      details: "A node's `skip_poison` overrides what becomes of it.", in: .derived(\Channel.maxDeliveries)),
     .init(
       "counts", .word(of: DeliveryCount.self), "Which deliveries count toward `max_deliveries`.", default: "`all`",
       details: """

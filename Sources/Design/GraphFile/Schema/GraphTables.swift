@@ -56,7 +56,7 @@ enum Tables {
         "start", .nodeName, "The node where the load starts.",
         default: """
           the first client; else the first node that nothing triggers; else, in a file without scenarios, that of an \
-          entry point; else the first node
+          entry point; else the first node that is no stream job
           """, details: "If it is stated, `check` searches from no other [entry point](graph-file.md#entry-points)."),
       .init(
         "core", .list(.nodeName), "The nodes that the goal needs.",
@@ -84,13 +84,13 @@ enum Tables {
       .init(
         "once", countedEffects,
         "Effects that happen exactly once per trigger, or per value of a field.",
-        default: "every `effect` on the main path, or in an item or turn",
+        default: "every `effect` on the main path, or in an item or turn, unless it compensates or is under `never`",
         details: """
           `[{email: order_id}]` counts across triggers and branches. Reported as `DUP`, `LOST`, `STUCK` or `PARTIAL`.
           """),
       .init(
         "at_most_once", countedEffects, "Optional effects, which must not repeat per trigger, or per value of a field.",
-        default: "compensations; without `once`, every `effect` off the main path",
+        default: "compensations by `compensated_by` or `cancels`; without `once`, every `effect` off the main path",
         details: "The default of `once` leaves them out. Reported as `DUP`."),
       .init(
         "all_or_none", .list(.list(.anyName, minimum: 2, maximum: .max)), "Groups that happen entirely or not at all.",
@@ -103,8 +103,8 @@ enum Tables {
       .init(
         "eventually", .list(.anyName), "Effects that must happen, on every path.",
         default: """
-          with `must_complete`, every effect and write of core nodes on the main path, unless it follows a `stop` or \
-          has an `else`
+          with `must_complete`, every effect and write of core nodes on the main path, unless it follows a `stop`, \
+          has an `else`, compensates or is under `never`
           """, details: "Reported as `LOST`, `STUCK` or `PARTIAL`."),
       .init(
         "ordered", .list(.names(.other, .anyName, minimum: 1)), "Channels and nodes whose order per field matters.",

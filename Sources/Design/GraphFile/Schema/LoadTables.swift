@@ -39,8 +39,8 @@ enum LoadTables {
     .init(
       "overflow", .word(of: Overflow.self), "What happens to a record beyond `max_waiting`.", default: "`refuse`",
       details: """
-        With `refuse`, a sender that waits retries every second. With `drop_oldest`, the oldest record goes to the \
-        `dlq` (`PARKED`) or is dropped (`LOST`).
+        With `refuse`, a sender that waits retries every second, and less often after a minute. With `drop_oldest`, \
+        the oldest record goes to the `dlq` (`PARKED`) or is dropped (`LOST`).
         """, in: .stored(\Channel.overflow)),
     jitter(default: "`0%`", in: .derived(\Channel.backoff?.jitter)),
   ]

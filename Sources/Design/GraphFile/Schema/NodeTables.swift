@@ -16,7 +16,8 @@ extension Tables {
       "trigger",
       .oneOrMore([.timer, .name(.other)], map: .names(.other, .table(DeliveryTables.reader), minimum: 1)),
       "What starts `do`: channels, `rpc`, `every 1h`, `cron 1h` or `on boot`; as a map, how each channel is read.",
-      default: "`rpc`; a client: `start`", details: "See [triggers](graph-file.md#triggers)."),
+      default: "`rpc`; a client, or an external that nobody calls: `start`",
+      details: "See [triggers](graph-file.md#triggers)."),
     .init("do", .steps, "The steps of the single handler."),
     .init(
       "handlers", .names(.other, .steps, minimum: 1), "Steps by channel, method, signal, timer or `on boot`.",
@@ -59,13 +60,16 @@ extension Tables {
     [
       .init(
         "latency", .latency, "The time that a handler takes before its first step, not counting its calls.",
-        default: "`10ms`", in: .stored(\Node.latency)),
+        default: "`10ms`",
+        details: "With `attempts: server`, it is part of each attempt at the first step that the server times.",
+        in: .stored(\Node.latency)),
       .init(
         "fails", .percentage, "The share of attempts that fail before their first step.", default: "`0%`",
         in: .stored(\Node.failureShare)),
       .init(
         "concurrency", .count(many), "Concurrent work units per instance.",
-        default: "`1`; a function: `100`; a durable node: no limit", details: "A client has no limit.",
+        default: "`1`; a function: `100`; a durable node: no limit",
+        details: "A client has no limit. In a durable node, only `latency` and `takes` occupy a slot.",
         in: .stored(\Node.concurrency)),
       .init(
         "instances", .count(1...1_000), "Running copies.", default: "`1`",

@@ -66,7 +66,7 @@ enum RowTables {
       "if", .word("unchanged"), "Only if no other attempt has written a row that this attempt has read.",
       details: """
         The test and the write are atomic. A declared row also counts from this attempt's last write. Under an \
-        `isolation` or `database`, only the written row is tested.
+        `isolation` or `database`, or if the written row has `in`, only that row is tested.
         """, in: .computed { (step: Step) in step.row?.isConditional == true ? "unchanged" : nil }),
     .init(
       "else", .steps, "What runs in place of a write that is refused.",

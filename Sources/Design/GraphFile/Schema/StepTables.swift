@@ -129,7 +129,9 @@ enum StepTables {
   private static let endings: [Variant] = [
     verb(.init("signal", .anyName, "Completes a `wait`."), [key]),
     verb(
-      .init("reply", .text, "Answers the caller, and continues.", details: "Without it, the end replies `ok`.")),
+      .init(
+        "reply", .text, "Answers the caller, and continues.",
+        details: "In a transaction, the answer waits for the commit. Without `reply`, the end replies `ok`.")),
     verb(
       .init(
         "fail", .text, "An error, by default terminal.",
@@ -163,7 +165,8 @@ enum StepTables {
       default: "`true` in a durable node, except in a block with `retry` or where `resume: checkpoint` repeats it",
       details: """
         A step that is not recorded runs again at every replay, and after each wait. On `do`, `tx`, `parallel` or \
-        `each`, it is the default for the steps inside. In a block with `retry`, later attempts skip a recorded step.
+        `each`, it is the default for the steps inside, but not for a `choose` and its branches. In a block with \
+        `retry`, later attempts skip a recorded step.
         """,
       in: .computed { (step: Step) in
         if case .choose(let choose) = step.verb { choose.isRecorded } else { Optional(step.isRecorded) }

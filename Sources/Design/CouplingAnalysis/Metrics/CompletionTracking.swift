@@ -6,8 +6,9 @@ public struct CompletionTracking: CouplingMetric {
   public static let card = MetricCard(
     id: "M22", theme: .progress, title: "completion tracking",
     definition: """
-      A node that sees the start and every end of the workflow, by doing it, waiting for it or subscribing to it. The \
-      ends are the channels that the core writes but does not read, or else the core's last effect.
+      A node, other than a client or an external, that sees the start and every end of the workflow, by doing it, \
+      waiting for it or subscribing to it. The ends are the channels that the core writes but does not read, or else \
+      the core's last effect.
       """,
     formula: "exists v that observes the start and all end events",
     advice: """

@@ -5,7 +5,7 @@ import Text
 public struct CrossTeamCoupling: CouplingMetric {
   public static let card = MetricCard(
     id: "M18", theme: .change, title: "edges between teams",
-    definition: "The share of edges that cross team boundaries, by kind of edge.",
+    definition: "The share of edges that cross team boundaries, and their number for each kind of edge.",
     formula: "XT = |edges whose ends differ in team| / |E|",
     advice: """
       Edges between teams are normal, but keep calls few. Teams that call each other release together and get paged \

@@ -8,7 +8,7 @@ public struct ResponsibilityBoundary: CouplingMetric {
     id: "M12", theme: .progress, title: "retry scope",
     definition: """
       For each node with a reliable trigger: the node and everything it calls, up to the next reliable trigger. A \
-      failure anywhere inside this boundary repeats all of it.
+      failure anywhere inside this boundary can repeat all of it.
       """,
     formula: "R(t) = nodes reachable from t over calls that nothing stores",
     advice: """

@@ -7,8 +7,8 @@ public struct SinglePoints: CouplingMetric {
   public static let card = MetricCard(
     id: "M21", theme: .runtime, title: "critical components",
     definition: """
-      The nodes and channels that are on every path from the start to some expected effect. Those with one copy are \
-      single points of failure, unless they are external or `managed`.
+      The nodes and channels that are on every path from the start to some expected effect, except the start \
+      itself. Those with one copy are single points of failure, unless they are external or `managed`.
       """,
     formula: "dominators of the nodes that perform an effect named in `expect`, from the start",
     advice: "Start with these when you add instances, replicas or alerts.",

@@ -222,6 +222,25 @@ struct FolderScanTests {
     #expect(run.status == 1 && run.output.contains("::error file=cdk.out/Queues.json,line=2"))
   }
 
+  @Test(arguments: [".", "t.yaml", "headway.yaml"])
+  func `an overlay that lacks its from gets a warning`(argument: String) throws {
+    func messages(_ files: [String: String]) throws -> String {
+      let folder = try Self.repository(files)
+      return try Program.run(["lint", argument], in: folder.url).messages
+    }
+    #expect(try messages(["t.yaml": Self.template, "headway.yaml": Designs.sound]).contains("add `from: t.yaml`"))
+    #expect(try !messages(["t.yaml": Self.template, "headway.yaml": "from: t.yaml\n"]).contains("`from"))
+    #expect(try !messages(["t.yaml": Designs.sound, "headway.yaml": Designs.sound]).contains("`from"))
+  }
+
+  @Test func `so does one beside the output of the CDK`() throws {
+    let folder = try Self.repository([
+      "cdk.out/manifest.json": Self.manifest(stacks: ["A"]), "cdk.out/A.json": Self.template,
+      "headway.yaml": Designs.sound,
+    ])
+    #expect(try Program.run(["lint", "."], in: folder.url).messages.contains("add `from: cdk.out`"))
+  }
+
   @Test func `what git ignores is read only when it is named, and a design there is mentioned`() throws {
     let files = [".gitignore": "build/\nout/*\n", "t.yaml": Self.template, "build/a/d.yaml": Designs.sound]
       .merging(["out/t.yaml": Self.template]) { $1 }

@@ -19,6 +19,11 @@ struct Notes {
     }
     tell(of: search.scan.leftOut, "a folder scan reads no plans, no links to folders, and designs only from *.yaml")
     tell(of: search.scan.ignored, "a design that git ignores, or in `vendor`, is read only if you name it")
+    for (path, template) in isSilent ? [] : search.overlaysWithoutFrom {
+      let name = GraphPaths.name(of: template)
+      let problem = "'\(GraphPaths.shown(path))' has no `from`, so it is a design of its own and not an overlay"
+      Console.message(Self.oneLine("warning: \(problem); to apply it to \(name), add `from: \(name)`"))
+    }
     return search
   }
 

@@ -1,5 +1,7 @@
 import Infrastructure
+import Primitives
 import Results
+import SystemPackage
 
 /// What the GRAPH arguments of a command stand for. A named file is always read; a folder is scanned.
 ///
@@ -43,6 +45,24 @@ struct DesignSearch {
       return ![input.path, product ?? input.path].map(Self.unit).contains(where: seen.contains)
     }
     skipped = Self.folded(unread)
+  }
+
+  /// Each standalone design that has the name of an overlay, with an infrastructure file beside it. It passes without
+  /// any of that file's settings, and its expectations do not apply to that file.
+  var overlaysWithoutFrom: [(path: String, template: String)] {
+    func kind(of path: String) -> InputKind? {
+      guard (try? GraphPaths.fileType(of: path)) == .regular else { return nil }
+      return try? InputKind(named: GraphPaths.name(of: path)) { try InputFile.read(path, limit: GraphInput.sizeLimit) }
+    }
+    let paths = designs.filter { $0.found != nil || GraphPaths.name(of: $0.path) == Infrastructure.overlayName }
+      .map { GraphPaths.folder(of: $0.path) + Infrastructure.overlayName }
+    return paths.withoutRepeats.filter { kind(of: $0) == .design }.compactMap { path in
+      let folder = GraphPaths.folder(of: path)
+      let names = ((try? GraphPaths.entries(of: folder + ".")) ?? []).filter(InputKind.mayMatter)
+      let template = names.first { [.template, .stateMachine, .terraformSource].contains(kind(of: folder + $0)) }
+      let assembly = GraphPaths.exists(folder + "cdk.out/" + CloudAssembly.manifestName) ? "cdk.out" : nil
+      return (template ?? assembly).map { (path, folder + $0) }
+    }
   }
 
   /// True if something below a folder is checked under another argument, or is reported as skipped.

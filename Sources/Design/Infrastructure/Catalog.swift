@@ -161,7 +161,9 @@ struct Catalog {
   private static func isQueueHost(_ host: String) -> Bool {
     let labels = host.pieces(".")
     guard !labels.contains("s3") else { return false }
-    return labels.first == "sqs"
-      || labels.contains("amazonaws") && labels.contains { ["sqs", "sqs-fips", "queue"].contains($0) }
+    guard let domain = labels.firstIndex(of: "amazonaws") else { return labels.first == "sqs" }
+    let own = labels[..<domain]
+    return own.first == "sqs" || own.first == "sqs-fips" || own.last == "queue"
+      || own.last == "vpce" && own.contains { $0.hasPrefix("sqs") }
   }
 }

@@ -138,9 +138,14 @@ struct TemplateResourceTests {
           Type: Task
           Resource: arn:aws:states:::http:invoke
           Parameters: {ApiEndpoint: 'https://billing.example/functions/v1/hello'}
+          Next: D
+        D:
+          Type: Task
+          Resource: arn:aws:states:::http:invoke
+          Parameters: {ApiEndpoint: 'https://queue.eu-west-1.elb.amazonaws.com/v1/join'}
           End: true
       """
     let design = try Templates(machine).design
-    #expect(["send: mails", "send: parcels", "call: billing"].allSatisfy(design.contains), "\(design)")
+    #expect(["send: mails", "send: parcels", "call: billing", "call: queue"].allSatisfy(design.contains), "\(design)")
   }
 }

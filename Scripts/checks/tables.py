@@ -17,7 +17,8 @@ def main() -> None:
     options = ["--format", "markdown", "--quiet", "--budget", "1h"]
     table = subprocess.check_output([ROOT / "Scripts/headway", "compare", page.parent, *options], encoding="utf-8")
     generated = f"{stored.partition(START)[0]}{START}\n{table}\n{END}{stored.partition(END)[2]}"
-    if "--accept" in sys.argv:
+    # The program embeds these pages, so writing an unchanged one would build it again.
+    if generated != stored and "--accept" in sys.argv:
         page.write_text(generated, encoding="utf-8")
     elif generated != stored:
         sys.exit(f"FAIL  the table is out of date; type: Scripts/check-docs --accept {page.relative_to(ROOT)}")

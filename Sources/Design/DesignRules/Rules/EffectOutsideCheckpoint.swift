@@ -46,7 +46,7 @@ enum EffectOutsideCheckpoint: Rule {
       guard node.kind == .stream, let target = target(of: step, design) else { return nil }
       if graph[step].isTransition { return repeatedCount(step, of: target, design) }
       let keyed = "give it a `key`: without `exactly_once` a topic also receives duplicates"
-      let rewound = "restore the state from the checkpoint (`guarantee: exactly_once`), or add a `version`"
+      let rewound = "restore the state from the checkpoint (`\(rewindingSetting(of: node))`), or add a `version`"
       return Finding(
         node.name,
         "a job that restarts from its checkpoint repeats `\(target)`, and nothing deduplicates it",
@@ -56,8 +56,12 @@ enum EffectOutsideCheckpoint: Rule {
     }
   }
 
+  private static func rewindingSetting(of job: Node) -> String {
+    job.guarantee == .exactlyOnce ? "state: rewound" : "guarantee: exactly_once"
+  }
+
   private static func repeatedCount(_ step: StepID, of row: String, _ design: Design) -> Finding {
-    let setting = design.node(of: step).guarantee == .exactlyOnce ? "state: rewound" : "guarantee: exactly_once"
+    let setting = rewindingSetting(of: design.node(of: step))
     return Finding(
       design.node(of: step).name, "a job that restarts keeps `\(row)`, and counts its latest records again",
       at: .step(step), names: [row],

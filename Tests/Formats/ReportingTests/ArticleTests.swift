@@ -218,9 +218,11 @@ import Tracing
   @Test func everyKeyCanBeLookedUp() throws {
     #expect(["tx", "undo", "call", "key", "work"].allSatisfy(Lab.keyNames.contains))
     for name in Lab.keyNames {
-      // `STATE` is an anomaly.
-      #expect(Article.find(name == "state" ? name : name.uppercased())?.keyUses.isEmpty == false, "\(name)")
+      // `STATE` and `PARTIAL` are anomalies.
+      let typed = ["state", "partial"].contains(name) ? name : name.uppercased()
+      #expect(Article.find(typed)?.keyUses.isEmpty == false, "\(name)")
     }
+    #expect(Article.find("PARTIAL")?.keyUses == [])
     let undo = String(decoding: ArticleMarkdown.bytes(of: try #require(Article.find("undo"))), as: UTF8.self)
     #expect(undo.contains("In a step (call, write, effect): The compensation"))
     // A term keeps its article.

@@ -81,8 +81,8 @@ extension Article {
 
   /// By code, by key or, for a law, by name; capitals do not matter.
   public static func find(_ word: String) -> Article? {
-    // `STATE` is an anomaly, and `state` a key that has nothing to do with it.
-    guard word != AnomalyCode.state.rawValue, let key = Lab.uses(ofKey: word.lowercased()) else { return listed(word) }
+    // `STATE` and `PARTIAL` are anomalies, and `state` and `partial` keys that have nothing to do with them.
+    guard AnomalyCode(rawValue: word) == nil, let key = Lab.uses(ofKey: word.lowercased()) else { return listed(word) }
     let title = key.summary.prefix(1).lowercased() + key.summary.dropFirst().dropLast()
     var article =
       listed(word) ?? Article(code: word.lowercased(), title: title, kind: .key)

@@ -91,6 +91,28 @@ import Testing
     #expect(!guarded.isEmpty && guarded.allSatisfy { $0.contains("if this write is refused, take back deposit") })
   }
 
+  @Test(arguments: [(2, true), (1, false)])
+  func `the error branch of a second instance can win the row too`(instances: Int, isWarned: Bool) throws {
+    let design = """
+      rows: {renewal: {by: domain_id, states: [due, renewed, unpaid]}}
+      nodes:
+        owner: {kind: client, do: [{write: renewal, from: [missing], to: due, else: []}]}
+        renewer:
+          instances: \(instances)
+          concurrency: 1
+          trigger: cron 1h
+          do:
+            - scan: renewal
+              in: [due]
+              do:
+                - {call: cards, key: domain_id, on_error: [{write: renewal, to: unpaid}, {stop: unpaid}]}
+                - {write: renewal, to: renewed}
+        cards: {kind: external, do: [{effect: fee, key: domain_id}]}
+      """
+    let guarded = try edits(of: .transition, about: "renewer", in: design).filter { $0.contains("renewed, from:") }
+    #expect(!guarded.isEmpty && guarded.allSatisfy { $0.contains("if this write is refused") == isWarned })
+  }
+
   @Test func `such a guard is no partial remedy`() throws {
     let guards = Proposer(try #require(Draft(load(Self.deposit))), about: ["clinic"]).conditionalWrites.joined()
     #expect(!guards.isEmpty && guards.allSatisfy { !$0.isModest || $0.pattern != .conditionalWrite })

@@ -136,8 +136,8 @@ extension Proposer {
     return finality(of: step) == .payment && !paying.contains { graph[$0].verb.identity == field }
   }
 
-  /// True if the work of another request or of a timer moves the row to another state, and not back to its first. Of a
-  /// counter, another request can take the last unit.
+  /// True if another request, a timer or the error branch of another attempt moves the row to another state, and not
+  /// back to its first. Of a counter, another request can take the last unit.
   private func hasRival(_ write: StepID) -> Bool {
     if case .add = graph[write].row?.change { return true }
     guard let access = graph[write].row, let row = access.declared, case .set(let own) = access.change else {
@@ -145,10 +145,21 @@ extension Proposer {
     }
     let first = graph.rows[row].values.first { $0 != .missing }
     let request = handlers(inRequestsOf: write)
-    return graph.steps.contains { other in
+    let others = graph.steps.filter { !request.contains($0.handler) } + errorBranchesRacing(write).map { graph[$0] }
+    return others.contains { other in
       guard other.row?.declared == row, case .set(let state) = other.row?.change else { return false }
-      return state != own && state != first && !request.contains(other.handler)
+      return state != own && state != first
     }
+  }
+
+  /// The error branches of the write's own handler, if two attempts can be in it at once and neither holds a claim.
+  private func errorBranchesRacing(_ write: StepID) -> [StepID] {
+    let (guards, own) = (coupling.wiring.guards, index.steps(of: graph[write].handler))
+    let isClaimed = own.contains { $0 != write && guards.isClaim($0) && guards.isGated(write, by: $0) }
+    guard index[write].role != .fallback, graph[graph.node(of: write)].work != .durable,
+      !guards.isExclusive(at: write), !isClaimed
+    else { return [] }
+    return own.filter { index[$0].role == .fallback }
   }
 
   /// For each claim of a consumer, a node that releases old claims and sends their message again.

@@ -40,6 +40,8 @@ public struct Graph: Equatable, Sendable {
   public var waivers: [Waiver] = []
   /// Read out of infrastructure files, so that the promises of a managed platform hold.
   public var isOnPlatform = false
+  /// The steps that 0.5.0 journaled, and that are no longer journaled. Only `adopt` reads it.
+  public var stepsJournaledByRelease5: [StepID] = []
 
   public init(name: String) { self.name = name }
 

@@ -1,3 +1,5 @@
+import Primitives
+
 /// The Headway release whose semantics a simulation follows. Only replays of saved runs use older releases.
 public enum ReleaseRules: Comparable, Sendable {
   /// The semantics of 0.1.0: those of `release2`, except that a log append holds one record, a reply to any attempt of
@@ -31,6 +33,7 @@ public enum ReleaseRules: Comparable, Sendable {
   ///   it has missed only when their leases end.
   /// - A stream job ignores `recorded` on a `choose`.
   /// - A stream job takes deliveries to its earlier sessions, and a failure uses up a delivery of each waiting record.
+  /// - `recorded: false` on a block stops at a step with branches, and `resume: checkpoint` repeats no `tx`.
   case release5
   case current
 }
@@ -40,6 +43,12 @@ extension Graph {
   public mutating func adopt(_ rules: ReleaseRules) {
     guard rules <= .release5 else { return }
     for id in channels.indices { channels[id].onShutdown = .kill }
+    for id in stepsJournaledByRelease5 {
+      steps[id.index].isRecorded = true
+      guard case .choose(var choose) = self[id].verb else { continue }
+      choose.isRecorded = nil
+      steps[id.index].verb = .choose(choose)
+    }
     guard rules == .release1 || rules == .release2 else { return }
     for node in nodes.indices {
       (nodes[node].attemptKeeper, nodes[node].state, nodes[node].openTransactionLimit) = (.worker, .rewound, nil)

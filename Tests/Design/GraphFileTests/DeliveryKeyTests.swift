@@ -83,6 +83,32 @@ import Testing
     #expect(graph.steps.prefix(4).map(\.isRecorded) == [false, false, true, true])
   }
 
+  @Test func `a group hands its recording through branches, except in the saved runs of earlier releases`() throws {
+    let steps = "{do: [{choose: {x: [{do: [{effect: a}]}], y: [{effect: b}]}}], recorded: false}"
+    var graph = try OneReader(node: "work: durable", steps: steps).read().graph
+    #expect(!graph.recordsDecision(at: StepID(1)) && !graph.steps[2...4].contains(where: \.isRecorded))
+    graph.adopt(.release5)
+    #expect(graph.recordsDecision(at: StepID(1)) && graph.steps[2...4].allSatisfy(\.isRecorded))
+  }
+
+  @Test(arguments: ["{do: [{effect: bill}], retry: 2, timeout: 5s}", "{write: status, to: open}"])
+  func `a step that needs the journal keeps it in a branch`(step: String) throws {
+    let text = """
+      rows: {status: {by: id, in: flow, states: [open]}}
+      nodes:
+        flow: {engine: temporal, do: [{do: [{read: status, missing: [\(step)]}], recorded: false}]}
+      """
+    let graph = try #require(GraphReader.decode(Array(text.utf8), file: "flow.yaml").graph)
+    #expect(graph.steps.prefix(3).map(\.isRecorded) == [false, false, true])
+  }
+
+  @Test func `a step before an interrupt was never journaled`() throws {
+    let steps = "{do: [{choose: {x: [{effect: bill}, {wait: 1m}]}}], recorded: false}"
+    var graph = try OneReader(node: "work: durable, resume: checkpoint", steps: steps).read().graph
+    graph.adopt(.release5)
+    #expect(!graph.steps[2].isRecorded)
+  }
+
   @Test(arguments: ["crash", "pause", "down", "slow"])
   func `a fault takes one instance`(kind: String) throws {
     let text = "{\(kind): worker/2, after: work}"

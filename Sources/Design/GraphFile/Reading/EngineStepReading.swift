@@ -36,10 +36,21 @@ extension GraphAssembly {
         isBeforeWait = false
       } else if case .choose = verb {
         isBeforeWait = lists(in: id).contains(where: waitsFirst)
-      } else if isBeforeWait, verb.hasSideEffect || verb.category == .query, sources.steps[id.index]["recorded"] == nil
-      {
-        graph.steps[id.index].isRecorded = false
+      } else if isBeforeWait, sources.steps[id.index]["recorded"] == nil {
+        unrecord(id)
       }
+    }
+  }
+
+  private mutating func unrecord(_ id: StepID) {
+    let verb = graph[id].verb
+    // With `dedup`, the database would skip the transaction anyway.
+    if case .transaction(_, dedup: false) = verb, graph[id].isRecorded {
+      graph.steps[id.index].isRecorded = false
+      graph.stepsJournaledByRelease5.append(id)
+    } else if verb.hasSideEffect || verb.category == .query {
+      graph.steps[id.index].isRecorded = false
+      graph.stepsJournaledByRelease5.removeAll { $0 == id }
     }
   }
 

@@ -115,6 +115,8 @@ extension GraphAssembly {
       let hint = "remove it: a repeat writes again, unless `from` refuses it"
       if step.verb.identity != nil { for key in ["key", "version"] { reject(key, hint: hint) } }
     case .journal:
+      // In a branch of a block that is not recorded, the write keeps the entry that it needs.
+      if step.writesRow, graph.stepsJournaledByRelease5.contains(id) { graph.steps[id.index].isRecorded = true }
       guard step.writesRow, let (obstacle, hint) = obstacle(toJournaling: id) else { return }
       let message = "a write of \(quotedName(ofRow: row)) needs its own journal entry, but this step \(obstacle)"
       findings.error(.conflictingKeys, at: name, message, hint: hint)

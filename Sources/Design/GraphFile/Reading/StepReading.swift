@@ -92,10 +92,22 @@ extension GraphAssembly {
     if let pair = sources.steps[id.index].pair("recorded") {
       requireDurable(graph[graph[id].handler].node, for: "recorded", at: pair.key)
       graph.steps[id.index].isRecorded = pair.value.flag ?? true
-    } else if let parent = graph[id].parent, !graph[parent].isRecorded {
-      let isInGroup = ["tx", "parallel", "do"].contains { sources.steps[parent.index][$0] != nil }
-      graph.steps[id.index].isRecorded = !isInGroup
+    } else if let group = unrecordedGroup(around: id) {
+      let item = sources.steps[id.index]
+      let isInBranch = group != graph[id].parent || graph.stepsJournaledByRelease5.contains(group)
+      // An activity in a branch is the engine's work, so it keeps its journal entry and its timeout.
+      if isInBranch, item["do"] != nil, item["retry"] != nil { return }
+      graph.steps[id.index].isRecorded = false
+      if isInBranch { graph.stepsJournaledByRelease5.append(id) }
     }
+  }
+
+  /// The innermost group around the step, if it is not recorded. The `undo` of a step in it runs after it has ended.
+  private func unrecordedGroup(around id: StepID) -> StepID? {
+    guard let parent = graph[id].parent else { return nil }
+    let item = sources.steps[parent.index]
+    if ["tx", "parallel", "do"].contains(where: { item[$0] != nil }) { return graph[parent].isRecorded ? nil : parent }
+    return item["undo"]?.place == sources.steps[id.index].place ? nil : unrecordedGroup(around: parent)
   }
 
   /// The object of the step, or the verb where the object is no name of its own; still without a number.
@@ -245,7 +257,12 @@ extension GraphAssembly {
     if let weights = item["weights"], !branches.isEmpty, branches.allSatisfy({ $0.weight == 0 }) {
       findings.error(.wrongType, at: weights, "expected a weight above 0 for at least one branch, found only 0")
     }
-    return .choose(Choose(branches: branches, isRecorded: item["recorded"]?.flag, loop: item["loop"]?.count))
+    var isRecorded = item["recorded"]?.flag
+    if isRecorded == nil, !isInActivity, !isWrittenInTransaction(id), unrecordedGroup(around: id) != nil {
+      isRecorded = false
+      graph.stepsJournaledByRelease5.append(id)
+    }
+    return .choose(Choose(branches: branches, isRecorded: isRecorded, loop: item["loop"]?.count))
   }
 
   private mutating func join(_ item: Item?, of branches: Int) -> Join {

@@ -136,8 +136,8 @@ enum StepTables {
       .init(
         "fail", .text, "An error, by default terminal.",
         details: """
-          Unless it is caught, compensations run. A caller does not retry it, but a channel redelivers a record that \
-          is not yet acknowledged.
+          Unless it is caught, compensations run. A caller does not retry it, but by default a channel redelivers \
+          its record.
           """),
       [
         .init(
@@ -165,8 +165,8 @@ enum StepTables {
       default: "`true` in a durable node, except in a block with `retry` or where `resume: checkpoint` repeats it",
       details: """
         A step that is not recorded runs again at every replay, and after each wait. On `do`, `tx`, `parallel` or \
-        `each`, it is the default for the steps inside, but not for a `choose` and its branches. In a block with \
-        `retry`, later attempts skip a recorded step.
+        `each`, it is the default for the steps inside; an activity or a write of the node's own row in a branch stays \
+        recorded. In a block with `retry`, later attempts skip a recorded step.
         """,
       in: .computed { (step: Step) in
         if case .choose(let choose) = step.verb { choose.isRecorded } else { Optional(step.isRecorded) }

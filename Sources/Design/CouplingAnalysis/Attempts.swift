@@ -32,7 +32,7 @@ extension Graph {
 
   /// The step itself if it has retries, or else the innermost block around it that has some.
   public func retryOwner(of step: StepID) -> StepID? {
-    ([step] + bodies(around: step)).first { retry(of: $0) != .times(0) }
+    scopes(of: step).first { retry(of: $0) != .times(0) }
   }
 
   private func attemptLimit(of step: StepID) -> Int? {

@@ -19,7 +19,7 @@ extension Graph {
     var kind = error
     var endless: ErrorOutcome?
     if case .call(let call) = self[step].verb, kind == .timeout, call.timeout == .forever { endless = .waiting }
-    for owner in [step] + bodies(around: step) {
+    for owner in scopes(of: step) {
       // The engine's server ends an attempt at an activity, whatever its steps are waiting for.
       if endless != nil, owner != step, serverTimeout(of: owner)?.finite != nil { (endless, kind) = (nil, .timeout) }
       if endless == nil, retry(of: owner, after: kind) == .forever { endless = .retriedForever(by: owner) }

@@ -109,7 +109,7 @@ extension Wiring {
 extension Graph {
   /// For how long a caller asks again; nil for ever.
   fileprivate func patience(of call: WiredCall) -> SimDuration? {
-    let longest = ([call.step] + bodies(around: call.step)).reduce(SimDuration.zero) { inner, owner in
+    let longest = scopes(of: call.step).reduce(SimDuration.zero) { inner, owner in
       min(max(inner, retryTime(of: owner) ?? .forever), self[owner].within ?? .forever)
     }
     return longest.finite

@@ -55,7 +55,7 @@ extension Design {
   private func isRecovered(_ step: StepID) -> Bool {
     let caller = node(of: step)
     guard case .call(let call) = graph[step].verb, caller.resumesRuns, !caller.isManaged else { return false }
-    let isCountedByServer = ([step] + graph.bodies(around: step)).contains { graph.serverTimeout(of: $0) != nil }
+    let isCountedByServer = graph.scopes(of: step).contains { graph.serverTimeout(of: $0) != nil }
     return call.lateResult != .joins && !isCountedByServer && !isMarked(step) && !graph.isOnPlatform
   }
 

@@ -47,11 +47,12 @@ extension Graph {
     return [parent] + bodies(around: parent)
   }
 
+  /// The step itself, and then the bodies around it: all whose `retry`, `within` and `on_error` apply to it.
+  public func scopes(of step: StepID) -> [StepID] { [step] + bodies(around: step) }
+
   /// The innermost block whose `retry` repeats this step.
   public func activity(around step: StepID) -> StepID? { bodies(around: step).first { self[$0].verb.isActivity } }
 
-  /// The step itself and the blocks around it, as far as they have an `on_error`; innermost first.
-  public func catchers(of step: StepID) -> [StepID] {
-    ([step] + bodies(around: step)).filter { self[$0].verb.onError != .fail }
-  }
+  /// The scopes of the step that have an `on_error`, innermost first.
+  public func catchers(of step: StepID) -> [StepID] { scopes(of: step).filter { self[$0].verb.onError != .fail } }
 }

@@ -30,7 +30,7 @@ extension Graph {
 
   /// The step itself or the block around it, whichever has the shortest `within`; nil if none has one.
   public func deadlineOwner(of step: StepID) -> StepID? {
-    let owners = ([step] + bodies(around: step)).filter { self[$0].within != nil }
+    let owners = scopes(of: step).filter { self[$0].within != nil }
     return owners.min { self[$0].within ?? .forever < self[$1].within ?? .forever }
   }
 

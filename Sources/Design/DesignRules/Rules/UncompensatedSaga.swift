@@ -81,7 +81,7 @@ enum UncompensatedSaga: Rule {
   private static func isCompensated(_ step: StepID, _ compensated: Set<String>, _ design: Design) -> Bool {
     design.names(of: step).contains { compensated.contains($0) }
       || ([step] + design.index.callers(of: design.graph[step].handler)).contains { owner in
-        ([owner] + design.graph.bodies(around: owner)).contains { design.graph[$0].undo != nil }
+        design.graph.scopes(of: owner).contains { design.graph[$0].undo != nil }
       }
   }
 }

@@ -25,7 +25,7 @@ struct Patience: Sendable {
   private static func attemptsUntilDeadlines(in graph: Graph) -> Int {
     guard graph.steps.contains(where: { $0.within != nil }) else { return 0 }
     let attempts = graph.stepIDs.compactMap { step -> Int? in
-      let deadline = ([step] + graph.bodies(around: step)).compactMap { graph[$0].within?.finite }.min()
+      let deadline = graph.scopes(of: step).compactMap { graph[$0].within?.finite }.min()
       guard let deadline, ErrorKind.allCases.contains(where: { graph.retry(of: step, after: $0) == .forever }) else {
         return nil
       }

@@ -155,7 +155,7 @@ extension Proposer {
       && index.callers(of: graph[step].handler).contains { id in
         guard case .call(let call) = graph[id].verb else { return false }
         return call.isAwaited && call.timeout != .forever
-          && ([id] + graph.bodies(around: id)).allSatisfy { graph.retry(of: $0) != .forever }
+          && graph.scopes(of: id).allSatisfy { graph.retry(of: $0) != .forever }
       }
   }
 

@@ -88,7 +88,7 @@ extension Proposer {
     guard !graph.isCompensation(step), begun.allSatisfy({ graph[$0].undo != nil }) else { return false }
     if !begun.isEmpty || graph[step].undo != nil { return true }
     // A failed run stays failed, so the retries of a caller would no longer start the work again.
-    let calls = index.callers(of: graph[step].handler).flatMap { [$0] + graph.bodies(around: $0) }
+    let calls = index.callers(of: graph[step].handler).flatMap(graph.scopes)
     return !isChange(step) && calls.allSatisfy { graph.retry(of: $0) == .times(0) }
   }
 

@@ -44,12 +44,15 @@ struct OverlayCommandTests {
     #expect(!messages.contains("openapi"))
   }
 
-  @Test func `the overlay of a CDK app goes beside its generated folder`() throws {
+  @Test(arguments: [
+    ("cdk.out/manifest.json", "cdk.out"), ("cdk.out", "cdk.out"), ("cdk.out/assembly-A/", "cdk.out/assembly-A"),
+  ])
+  func `the overlay of a CDK app goes beside its generated folder`(path: String, assembly: String) throws {
     let folder = try Folder()
     let stack = #"{"type": "aws:cloudformation:stack", "properties": {"templateFile": "A.template.json"}}"#
-    try folder.write("cdk.out/manifest.json", #"{"version": "36.0.0", "artifacts": {"A": \#(stack)}}"#)
-    try folder.write("cdk.out/A.template.json", #"{"Resources": {"Q": {"Type": "AWS::SQS::Queue"}}}"#)
-    #expect(try Program.run(["init", "cdk.out/manifest.json"], in: folder.url).status == 0)
+    try folder.write("\(assembly)/manifest.json", #"{"version": "36.0.0", "artifacts": {"A": \#(stack)}}"#)
+    try folder.write("\(assembly)/A.template.json", #"{"Resources": {"Q": {"Type": "AWS::SQS::Queue"}}}"#)
+    #expect(try Program.run(["init", path], in: folder.url).status == 0)
     #expect(try Program.run(["import", "headway.yaml"], in: folder.url).output.contains("  Q:"))
   }
 

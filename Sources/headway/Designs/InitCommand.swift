@@ -41,6 +41,9 @@ struct InitCommand: ParsableCommand {
     if skill { return try writeSkill() }
     let isFile = [".yaml", ".yml", ".json", ".template", ".tf"].contains(where: folder.hasSuffix)
     if isFile, !GraphPaths.isFolder(folder) { return try writeOverlay(for: folder) }
+    // The next `cdk synth` would delete what is written into its folder.
+    let manifest = GraphPaths.design(at: folder)
+    if manifest != folder { return try writeOverlay(for: manifest) }
     let files = [
       ("first.yaml", Self.design), ("headway.schema.json", Lab.jsonSchema()), (ConfigFiles.projectName, Self.settings),
     ]
@@ -111,11 +114,13 @@ struct InitCommand: ParsableCommand {
         GraphPaths.exists(template) ? "is not a template, state machine, plan or serverless.yml" : "does not exist"
       throw CommandFailure.cannot("'\(template)' \(cause)")
     }
-    if ("/" + template).hasSuffix("/cdk.out/manifest.json") {
+    let names = template.split(separator: "/", omittingEmptySubsequences: false).map(String.init)
+    if names.last == "manifest.json", let output = names.lastIndex(of: "cdk.out") {
       // `cdk.out` is generated and not committed, so the overlay goes beside it.
-      let outer = template.dropLast("cdk.out/manifest.json".count) + Lab.overlayName
-      try create(String(outer), text.replacing("\nfrom: manifest.json\n", with: "\nfrom: cdk.out\n"))
-      return Console.message("next     answer its questions, then: headway check \(quotedPath(String(outer)))")
+      let outer = (names[..<output] + [Lab.overlayName]).joined(separator: "/")
+      let assembly = names[output...].dropLast().joined(separator: "/")
+      try create(outer, text.replacing("\nfrom: manifest.json\n", with: "\nfrom: \(assembly)\n"))
+      return Console.message("next     answer its questions, then: headway check \(quotedPath(outer))")
     }
     guard try create(path, text) else {
       if template == path || TemplateFolder(of: template).parts(withOverlay: true).contains(path) { return }

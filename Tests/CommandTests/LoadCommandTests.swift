@@ -48,6 +48,19 @@ struct LoadCommandTests {
     try expectReplays(of: [bears] + found.compactMap { $0["run"] as? [String: Any] })
   }
 
+  @Test func `a summary adds up the waits for one callee`() throws {
+    let folder = try Folder()
+    let design = """
+      nodes:
+        web: {kind: client, do: [{call: shop}]}
+        shop: {concurrency: 8, do: [{call: db}, {call: db}, {call: db}, {call: pay}]}
+        db: {concurrency: 8, latency: 30ms, do: [{compute: query}]}
+        pay: {concurrency: 8, latency: 50ms, do: [{effect: charge}]}
+      """
+    let run = try Program.run(["run", folder.write("shop.yaml", design), "--load", "10/s for 20s", "--summary"])
+    #expect(run.output.contains(/db 6\d%/), "\(run.output)")
+  }
+
   /// Near its highest load, this shop misses its share by chance in a short run.
   @Test func `a recovery holds in the run that is printed for it`() throws {
     let folder = try Folder()

@@ -79,9 +79,11 @@ extension LoadReport {
 
   /// The callee that a node waits for longest, and the fraction of the node's busy time spent on that wait.
   func heldFor(_ node: Node) -> (target: String, share: Double)? {
-    guard node.busyTime > .zero, let call = calls.filter({ $0.from == node.name }).max(by: { $0.waited < $1.waited })
-    else { return nil }
-    return (call.to, min(1, Double(call.waited.microseconds) / Double(node.busyTime.microseconds)))
+    let callees = calls.filter { $0.from == node.name }.grouped(by: \.to).map { steps in
+      (name: steps[0].to, waited: steps.reduce(SimDuration.zero) { $0 + $1.waited })
+    }
+    guard node.busyTime > .zero, let callee = callees.max(by: { $0.waited < $1.waited }) else { return nil }
+    return (callee.name, min(1, Double(callee.waited.microseconds) / Double(node.busyTime.microseconds)))
   }
 
   /// A one-line summary for a comparison: `99% in time, p99 196ms, recovers in 8s`.

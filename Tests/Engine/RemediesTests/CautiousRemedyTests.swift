@@ -371,6 +371,18 @@ import Testing
     #expect(proposer.mayRetryForever(call) == isEndless)
   }
 
+  @Test func `a gateway without a timeout does not hide the one of its client`() throws {
+    let design = """
+      nodes:
+        app: {kind: client, do: [{call: api, key: id, timeout: 5s}]}
+        api: {do: [{call: shop, key: id, timeout: none}]}
+        shop: {work: durable, do: [{effect: charge, key: id}, {call: carrier, key: id, retry: 2}]}
+        carrier: {do: [{effect: parcel, key: id}]}
+      """
+    let proposer = Proposer(try #require(Draft(load(design))), about: ["shop"])
+    #expect(!proposer.mayRetryForever(try #require(proposer.graph.step(node: "shop", handler: nil, label: "carrier"))))
+  }
+
   @Test(arguments: [("key: edit_id", true), ("key: sku, version: version", false)])
   func `dead letters against an expected order are a last resort`(write: String, isLastResort: Bool) throws {
     let design = """

@@ -147,7 +147,7 @@ extension Proposer {
 
   /// False if endless retries would switch off a fallback, or finish the work after its caller was told that it failed.
   /// A customer then pays again, and a compensation or a lock waits for the whole outage.
-  func mayRetryForever(_ step: StepID) -> Bool { !fallsBackInOutage(step) && !hasImpatientCaller(step) }
+  func mayRetryForever(_ step: StepID) -> Bool { !fallsBackInOutage(step) && !mayOutlastCaller(step) }
 
   /// True if a caller waits for the step, and can give up.
   func hasImpatientCaller(_ step: StepID) -> Bool {

@@ -331,9 +331,10 @@ import Testing
     #expect(try edits(of: .lease, about: "jobs", in: design).first?.contains("lease: 30m") == true)
   }
 
-  @Test func `dead letters for a stream join are a last resort`() throws {
+  @Test(arguments: ["", ", expires: 10m"])
+  func `dead letters are a last resort for a stream join, and none within a window`(window: String) throws {
     let design = """
-      rows: {seen: {by: id, in: matcher, expires: 10m}}
+      rows: {seen: {by: id, in: matcher\(window)}}
       channels: {visits: {kind: topic, key: id}, sales: {kind: topic, key: id}}
       nodes:
         shop: {kind: client, do: [{publish: visits}, {publish: sales}]}
@@ -341,8 +342,8 @@ import Testing
           kind: stream
           handlers: {visits: [{write: seen, to: found}], sales: [{read: seen, found: [{effect: fee}]}]}
       """
-    let proposals = Proposer(try #require(Draft(load(design))), about: ["visits"]).deadLetters
-    #expect(!proposals.isEmpty && proposals.allSatisfy { $0.contains(where: \.isLastResort) })
+    let proposals = Proposer(try #require(Draft(load(design))), about: ["visits"]).deadLetters.filter { !$0.isEmpty }
+    #expect(proposals.isEmpty != window.isEmpty && proposals.allSatisfy { $0.contains(where: \.isLastResort) })
   }
 
   @Test func `a transaction that has switched its inbox off gets it back`() throws {

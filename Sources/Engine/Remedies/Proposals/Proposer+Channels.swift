@@ -39,6 +39,7 @@ extension Proposer {
 
   func deadLetters(for reading: Consumption) -> Proposal {
     let (id, node) = (reading.reader.channel, graph[reading.handler].node)
+    if reading.reader.deadLetters == nil, index.consumingNodes(of: id).contains(where: joinsWithinWindow) { return [] }
     let policy = [.block, .drop].contains(reading.node.poisonPolicy) ? ["park"] : []
     let counts = reading.channel.counts == .crashes ? [set("counts", "all", on: id, .deadLetters)] : []
     let parking = reading.reader.deadLetters == nil ? [deadLetterQueue(for: reading)] : []
@@ -96,6 +97,14 @@ extension Proposer {
   private func isJoin(_ node: Node) -> Bool {
     node.kind == .stream && node.handlers.flatMap { graph[$0].channels }.withoutRepeats.count > 1
       && node.handlers.flatMap(index.steps).contains { graph[$0].readsRow }
+  }
+
+  /// The partner of a parked record expires meanwhile, so a redrive finds nothing and the match is lost unseen. An
+  /// earlier edit that ends the expiry does not help, because pruning can drop it again.
+  private func joinsWithinWindow(_ node: NodeID) -> Bool {
+    let unlimited = draft.changes.filter { $0.kind == .noExpiry }.map(\.subject)
+    return isJoin(graph[node])
+      && graph.rows.contains { $0.owner == node && ($0.expires != nil || unlimited.contains(graph[$0.name])) }
   }
 
   /// The field of an `ordered` expectation on the channel or one of its consumers.

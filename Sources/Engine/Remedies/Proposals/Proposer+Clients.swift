@@ -28,7 +28,8 @@ extension Proposer {
       let retrying = Consumption(of: reading.reader.channel, by: reading.handler, in: edited.graph)
       // Without a limit, one bad record would stop its partition, where it used to be skipped.
       let isEndless = reading.reader.limit(at: reading.node) == nil
-      return [[isEndless ? retry.costing(.lastResort) : retry], [retry] + edited.deadLetters(for: retrying)]
+      let parking = edited.deadLetters(for: retrying)
+      return [[isEndless ? retry.costing(.lastResort) : retry]] + (parking.isEmpty ? [] : [[retry] + parking])
     }
   }
 

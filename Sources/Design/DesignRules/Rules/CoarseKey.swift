@@ -8,8 +8,9 @@ enum CoarseKey: Rule {
     what: """
       An `effect`, or a `write` without `version`, has a `key` that several triggers share: a field used in `ordered`, \
       `serial` or a scenario's `same`. A field by which `once` or `at_most_once` counts this effect, or whose row has \
-      `found` or `missing`, is exempt. So is the `by` of a row with states and, if no scenario shares it, the field of \
-      an item or one in `unique`. Stream jobs are not checked. A `serial` counts only with `busy: wait`.
+      `found` or `missing`, is exempt. So is the `by` of a row with states. The field of an item, or one in \
+      `unique`, is exempt if no scenario shares it. Stream jobs are not checked. A `serial` counts only with \
+      `busy: wait`.
       """,
     why: """
       The receiver skips every key that it has seen. If the key is the customer's id, that customer's second order \

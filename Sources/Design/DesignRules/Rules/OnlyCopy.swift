@@ -7,8 +7,8 @@ enum OnlyCopy: Rule {
   static let guide = RuleGuide(
     code: "HW310", title: "single replica on every path", grade: .warning,
     what: """
-      A core node with one instance, not a start, a client, an external or `managed`, is on every path from the start \
-      to an expected effect (M21). This applies only if other nodes have several `instances`.
+      A core node with one instance is on every path from the start to an expected effect (M21). The start, clients, \
+      externals and `managed` nodes are exempt. This applies only if other nodes have several `instances`.
       """,
     why: """
       Three instances of the shop do not help while the only gateway in front of them is being deployed. Teams add \

@@ -33,7 +33,7 @@ enum UnrecordedEffect: Rule {
           do: [{effect: purchase, key: order_id}, {wait: 10m}, {write: stock, key: order_id}]
       expect: {once: [purchase]}
       """,
-    fix: "remove `recorded: false`, so that it is a step (an activity) of the engine, and give it a `key`",
+    fix: "give it a `key`, and journal it: remove `recorded: false`, or put a `checkpoint` between it and the wait",
     references: [
       "Temporal documentation, Deterministic constraints: "
         + "https://docs.temporal.io/workflow-definition#deterministic-constraints"

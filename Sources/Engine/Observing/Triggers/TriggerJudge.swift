@@ -6,11 +6,13 @@ import Spans
 
 /// Finds the anomalies of one trigger in its facts.
 struct TriggerJudge {
-  let facts: [Fact]
+  var facts: [Fact]
   let design: ObservedDesign
   let tally: Tally
   let bounds: ExecutionBounds
   let store: FactStore
+  /// Added to the certainty of every finding.
+  var doubt = Certainty.certain
 
   /// False saves the work of looking for what is absent.
   var isPromisedComplete: Bool { store.options.isComplete }
@@ -38,10 +40,11 @@ struct TriggerJudge {
     findMissingSteps(effects, acknowledged: messages.acknowledged)
     findSplitGroups(effects)
     findDivergence(effects)
+    findMissingWorkByKey(acknowledged: messages.acknowledged)
   }
 
   func add(_ deviation: Deviation, _ certainty: Certainty, _ fact: Fact, seen: Int = 0, allowed: Int = 0) {
-    tally.add(deviation, certainty, at: fact.place, traces: traces, seen: seen, allowed: allowed)
+    tally.add(deviation, certainty.union(doubt), at: fact.place, traces: traces, seen: seen, allowed: allowed)
   }
 
   private var traces: [TraceID] {

@@ -1,0 +1,105 @@
+import Checking
+import Results
+import SpanChecking
+import Testing
+
+/// Method: one trace that works on two orders, with and without the work for the second.
+@Suite struct SeveralKeysTests {
+  private static let shop = """
+    nodes:
+      web: {kind: client, do: [{call: shop}]}
+      shop: {do: [{effect: mail}]}
+    expect: {once: [mail]}
+    spans: {fields: {order: order}}
+    """
+
+  @Test(arguments: [
+    ("\n      shop internal mail 23-24", [], Verdict.pass), ("", ["LOST shop?"], .inconclusive),
+  ])
+  func `an effect for one order does not hide its loss for another`(
+    _ second: String, _ findings: [String], _ verdict: Verdict
+  ) throws {
+    let outline = """
+      web internal test 0-50
+        web client POST 1-9
+          shop server POST 2-8 order=a
+            shop internal mail 3-4
+        web client POST 21-29
+          shop server POST 22-28 order=b
+      """
+    let system = try observe(Self.shop, outline + second, isComplete: true)
+    #expect(system.findings == findings)
+    #expect(system.verdict == verdict)
+  }
+
+  @Test(arguments: [(" order=a", "\n  worker internal mail 13-14 order=b", Verdict.pass), ("", "", .inconclusive)])
+  func `an effect without the key cannot stand for two orders`(_ key: String, _ second: String, _ verdict: Verdict)
+    throws
+  {
+    let design = """
+      channels: {jobs: queue}
+      nodes:
+        web: {kind: client, do: [{send: jobs}]}
+        worker: {trigger: jobs, do: [{effect: mail}]}
+      expect: {once: [mail]}
+      spans: {fields: {order: order}}
+      """
+    let outline = """
+      web internal test 0-50
+        web producer send 0-1 to=jobs order=a
+        web producer send 1-2 to=jobs order=b
+      worker consumer process 2-9 to=jobs ^2
+        worker internal mail 3-4\(key)
+      worker consumer process 12-19 to=jobs ^3\(second)
+      """
+    let system = try observe(design, outline, isComplete: true)
+    #expect(system.verdict == verdict && system.gaps.contains("name its key") == key.isEmpty)
+  }
+
+  @Test(arguments: [("", [], Verdict.pass), ("!", ["SAGA hold, charge?"], .inconclusive)])
+  func `a group is judged for each order`(_ failure: String, _ findings: [String], _ verdict: Verdict) throws {
+    let design = """
+      nodes:
+        web: {kind: client, do: [{call: shop, retry: 1}]}
+        shop: {do: [{call: hold}, {call: charge}]}
+        hold: {do: [{effect: hold}]}
+        charge: {do: [{effect: charge}]}
+      expect: {all_or_none: [[hold, charge]]}
+      spans:
+        names: {hold/hold: {peer.service: hold}, charge/charge: {peer.service: charge}}
+        fields: {order: order}
+      """
+    let outline = """
+      web internal test 0-99
+        web client POST 0-30
+          shop server POST 1-29 order=a
+            shop client POST 2-9 peer.service=hold
+            shop client POST 11-19 peer.service=charge
+        web client POST 40-70 \(failure)
+          shop server POST 41-69 order=b \(failure)
+            shop client POST 42-49 peer.service=hold
+            shop client POST 51-59 peer.service=charge \(failure)
+      """
+    let system = try observe(design, outline, isComplete: true)
+    #expect(system.findings == findings)
+    #expect(system.verdict == verdict)
+  }
+
+  @Test(arguments: [("a", [], Verdict.pass), ("b", ["PARTIAL sweep?", "PARTIAL sweep?"], .inconclusive)])
+  func `an attempt owes all its steps to each order`(_ order: String, _ findings: [String], _ verdict: Verdict) throws {
+    let design = """
+      nodes:
+        sweep: {trigger: every 1m, do: [{effect: mail}, {effect: bill}]}
+      expect: {once: [mail, bill]}
+      spans: {fields: {order: order}}
+      """
+    let outline = """
+      sweep internal scan 0-9
+        sweep internal mail 1-2 order=a
+        sweep internal bill 3-4 order=\(order)
+      """
+    let system = try observe(design, outline, isComplete: true)
+    #expect(system.findings == findings)
+    #expect(system.verdict == verdict)
+  }
+}

@@ -65,6 +65,16 @@ import Testing
     #expect(system.findings == (isDoubled ? ["DUP mail"] : []))
   }
 
+  @Test(arguments: [("states: [new, sent]", "to: sent", []), ("range: [0, 9]", "add: 1", ["DUP mail"])])
+  func `a state may be set again, but a counter not raised`(_ row: String, _ change: String, _ findings: [String])
+    throws
+  {
+    let rows = "rows: {mail: {by: k, \(row)}}"
+    let design = worker("{write: mail, \(change)}", expect: "never: [DUP]", rows)
+    let outline = twoDeliveries("^1").replacing(" !", with: "")
+    #expect(try observe(design, outline).findings == findings)
+  }
+
   @Test func `a redelivery under a new business key is no pass`() throws {
     let system = try observe(worker("{effect: mail}", "spans: {fields: {k: k}}"), twoDeliveries("^1", second: "k=2"))
     #expect(system.findings == ["DUP mail?"] && system.verdict == .inconclusive)

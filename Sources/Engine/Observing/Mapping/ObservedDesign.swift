@@ -242,6 +242,8 @@ package final class ObservedDesign {
   private func isProtected(_ id: StepID, in node: Node, _ protections: Protections) -> Bool {
     let (verb, protection) = (graph[id].verb, protections[id])
     if verb.callee != nil { return protection.contains(.providerKey) }
+    // As in a run, setting a state again is no duplicate. Adding to a counter again changes its value.
+    if case .set? = graph[id].row?.change { return true }
     // A row's guard skips the step, so a second span shows that it has failed.
     if !protection.subtracting([.rowGuard, .providerKey]).isEmpty || graph[id].row?.isConditional == true {
       return true

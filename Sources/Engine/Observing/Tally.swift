@@ -50,6 +50,10 @@ package enum Deviation: Hashable {
   case inBatch(StepID)
   case outsideDelivery(StepID)
   case hiddenWork
+  /// In a trigger with several business keys, the effect has none of them.
+  case withoutKey(StepID)
+  /// The open work for one business key keeps those of the same trigger from being judged.
+  case openWithSeveralKeys
   /// An attempt lacks steps, and may have joined another run or been replaced by one.
   case secondStart(NodeID)
   case unknownStatement(NodeID, Obstacle)

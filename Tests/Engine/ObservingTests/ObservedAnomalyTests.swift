@@ -75,6 +75,29 @@ import Testing
     #expect(try observe(design, outline).findings == findings)
   }
 
+  @Test func `a write that sets a state does not excuse a repeated addition`() throws {
+    let steps = "{choose: {a: [{write: mail, add: 1}], b: [{write: mail, to: 0}]}}"
+    let design = worker(steps, expect: "never: [DUP]", "rows: {mail: {by: k, range: [0, 9]}}")
+    let outline = """
+      web producer send 0-1 to=jobs id=a
+      worker consumer process 2-9 to=jobs ^1
+        worker client query 3-4 sql=UPDATE+mail+SET+n=n-1
+      worker consumer process 12-19 to=jobs ^1
+        worker client query 13-14 sql=UPDATE+mail+SET+n=n-1
+      """
+    #expect(try observe(design, outline, isComplete: true).findings == ["DUP mail"])
+  }
+
+  @Test(arguments: [[2, 1], [1, 2, 1]])
+  func `an older message that sets a state is out of order`(_ offsets: [Int]) throws {
+    let rest = "rows: {mail: {by: k, states: [new, sent]}}\nspans: {fields: {k: k}}"
+    let design = worker("{write: mail, to: sent}", jobs: "topic", expect: "ordered: [{jobs: k}]", rest)
+    let outline = offsets.enumerated().map {
+      "worker consumer process \($0 * 2)-\($0 * 2 + 1) to=jobs offset=\($1) k=1"
+    }
+    #expect(try observe(design, outline.joined(separator: "\n")).findings == ["OOO worker"])
+  }
+
   @Test func `a redelivery under a new business key is no pass`() throws {
     let system = try observe(worker("{effect: mail}", "spans: {fields: {k: k}}"), twoDeliveries("^1", second: "k=2"))
     #expect(system.findings == ["DUP mail?"] && system.verdict == .inconclusive)

@@ -32,28 +32,63 @@ import Testing
     #expect(system.verdict == verdict)
   }
 
-  @Test(arguments: [(" order=a", "\n  worker internal mail 13-14 order=b", Verdict.pass), ("", "", .inconclusive)])
-  func `an effect without the key cannot stand for two orders`(_ key: String, _ second: String, _ verdict: Verdict)
-    throws
+  @Test func `a request whose only span with the key is missing is no pass`() throws {
+    let outline = """
+      web internal test 0-50
+        web client POST 1-9
+          shop server POST 2-8
+            shop internal mail 3-4 order=a
+        web client POST 11-19
+          shop server POST 12-18
+            shop internal mail 13-14 order=b
+        web client POST 21-29
+          shop server POST 22-28
+      """
+    let system = try observe(Self.shop, outline, isComplete: true)
+    #expect(system.findings == ["LOST shop?"] && system.verdict == .inconclusive)
+  }
+
+  /// Two orders are sent, and their deliveries have no key. `first` and `second` continue the spans of each.
+  private func observeTwoJobs(expect: String = "once: [mail]", first: String, second: String, third: String = "") throws
+    -> (verdict: Verdict, findings: [String], gaps: String)
   {
     let design = """
       channels: {jobs: queue}
       nodes:
         web: {kind: client, do: [{send: jobs}]}
         worker: {trigger: jobs, do: [{effect: mail}]}
-      expect: {once: [mail]}
+      expect: {\(expect)}
       spans: {fields: {order: order}}
       """
     let outline = """
       web internal test 0-50
         web producer send 0-1 to=jobs order=a
-        web producer send 1-2 to=jobs order=b
+        web producer send 1-2 to=jobs order=b\(third)
       worker consumer process 2-9 to=jobs ^2
-        worker internal mail 3-4\(key)
+        worker internal mail 3-4 \(first)
       worker consumer process 12-19 to=jobs ^3\(second)
       """
     let system = try observe(design, outline, isComplete: true)
-    #expect(system.verdict == verdict && system.gaps.contains("name its key") == key.isEmpty)
+    return (system.verdict, system.findings, system.gaps)
+  }
+
+  @Test(arguments: [("\n  worker internal mail 13-14 order=b", [], Verdict.pass), ("", ["LOST jobs?"], .inconclusive)])
+  func `a delivery without the key owes its effect`(_ second: String, _ findings: [String], _ verdict: Verdict) throws {
+    let system = try observeTwoJobs(first: "order=a", second: second)
+    #expect(system.findings == findings && system.verdict == verdict)
+  }
+
+  @Test(arguments: ["once: [mail]", "once: [{mail: user}]", "never: [LOST]"])
+  func `an effect without the key cannot stand for two orders`(_ expect: String) throws {
+    let system = try observeTwoJobs(expect: expect, first: "user=u", second: "")
+    #expect(system.verdict == .inconclusive && system.gaps.contains("put the key on its span"))
+  }
+
+  @Test(arguments: ["once: [mail]", "never: [LOST]"])
+  func `an open order does not hide the loss of another`(_ expect: String) throws {
+    let third = "\n  web producer send 40-41 to=jobs order=c"
+    let system = try observeTwoJobs(expect: expect, first: "order=a", second: "", third: third)
+    #expect(system.verdict == .inconclusive && system.gaps.contains("several business keys"))
   }
 
   @Test(arguments: [("", [], Verdict.pass), ("!", ["SAGA hold, charge?"], .inconclusive)])

@@ -21,6 +21,8 @@ package final class ObservedDesign {
     var isProtected = false
     /// True if only the inbox of its transaction protects it, which would skip the statement altogether.
     var reliesOnInbox = false
+    /// Of the first step of an effect: true if all its steps are writes with `to`, whose repeat is no duplicate.
+    var onlySetsState = true
     /// The positions in `fieldNames` of its key, and of the field by which `once` counts it.
     var keyField: Int?
     var countingField: Int?
@@ -199,6 +201,7 @@ package final class ObservedDesign {
       own.keyField = field(step.verb.identity ?? (step.verb.ownEffect == nil ? nil : callersKey))
       own.countingField = field(catalogue.names[id.index].lazy.compactMap(graph.expectations.countingField).first)
       traits.append(own)
+      if let effect = own.effect, !setsState(id) { traits[effect.index].onlySetsState = false }
       for name in catalogue.names[id.index] { stepsByEffect[name, default: []].append(id) }
       var names = [step.label] + (step.verb.ownEffect.map { [graph[$0]] } ?? [])
       if case .read(let name, _, _) = step.verb { names.append(graph[name]) }
@@ -208,6 +211,8 @@ package final class ObservedDesign {
     }
     for case .step(let step)? in mapping.selectors.map(\.part) { traits[step.index].hasSelector = true }
   }
+
+  private func setsState(_ id: StepID) -> Bool { if case .set? = graph[id].row?.change { true } else { false } }
 
   private func passes(of id: StepID) -> Int? {
     var passes = 1
@@ -242,8 +247,6 @@ package final class ObservedDesign {
   private func isProtected(_ id: StepID, in node: Node, _ protections: Protections) -> Bool {
     let (verb, protection) = (graph[id].verb, protections[id])
     if verb.callee != nil { return protection.contains(.providerKey) }
-    // As in a run, setting a state again is no duplicate. Adding to a counter again changes its value.
-    if case .set? = graph[id].row?.change { return true }
     // A row's guard skips the step, so a second span shows that it has failed.
     if !protection.subtracting([.rowGuard, .providerKey]).isEmpty || graph[id].row?.isConditional == true {
       return true

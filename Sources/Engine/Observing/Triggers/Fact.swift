@@ -41,6 +41,8 @@ struct Fact: SortRecord {
     static let countedApart = Self(rawValue: 1 << 11)
     /// Of a delivery: no span stands below it.
     static let empty = Self(rawValue: 1 << 12)
+    /// Of an attempt and its delivery: neither it nor one of its steps has the business key.
+    static let anonymous = Self(rawValue: 1 << 13)
   }
 
   var root: Root

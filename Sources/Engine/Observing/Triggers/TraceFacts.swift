@@ -43,8 +43,19 @@ struct TraceFacts {
 
   private func fact(_ kind: Fact.Kind, _ span: SpanRecord, in attempt: Attempt) -> Fact {
     var fact = Fact(kind, span, in: attempt)
-    fact.businessKey = design.businessKey.map { span.fields[$0] } ?? 0
+    guard let field = design.businessKey else { return fact }
+    fact.businessKey = span.fields[field]
+    if kind == .attempt || kind == .delivery, fact.businessKey == 0, !hasStep(with: field, in: attempt) {
+      fact.flags.insert(.anonymous)
+    }
     return fact
+  }
+
+  private func hasStep(with field: Int, in attempt: Attempt) -> Bool {
+    attempt.operations.contains { operation in
+      !operation.steps.isEmpty
+        && (operation.span.fields[field] != 0 || operation.callees.contains { $0.attempt.span.fields[field] != 0 })
+    }
   }
 
   // MARK: Messages

@@ -4,30 +4,43 @@ import Results
 
 /// A trigger with several business keys is several requests, and an effect for one must not hide its loss for another.
 extension TriggerJudge {
+  var hasSeveralKeys: Bool {
+    guard let key = facts.first(where: { $0.businessKey != 0 })?.businessKey else { return false }
+    return facts.contains { $0.businessKey != 0 && $0.businessKey != key }
+  }
+
   /// Its findings are guesses: a handler may also work on two keys for one request.
   func findMissingWorkByKey(acknowledged: [Fact]) {
-    guard let key = facts.first(where: { $0.businessKey != 0 })?.businessKey,
-      facts.contains(where: { $0.businessKey != 0 && $0.businessKey != key })
-    else { return }
     let (keyed, keyless) = (facts.filter { $0.businessKey != 0 }, facts.filter { $0.businessKey == 0 })
-    for fact in keyless where fact.flags.contains(.applied) {
-      if let step = fact.step { add(.inBatch(step), .certain, fact) }
+    let keylessSteps = keyless.filter { $0.kind == .step }
+    for fact in keylessSteps {
+      // An effect that is counted by another field is no longer marked as applied.
+      guard let step = fact.step, fact.flags.contains(.applied) || design[step].countingField != nil else { continue }
+      add(.withoutKey(step), .certain, fact)
     }
     // Facts without a key count for every request. One of each sort is enough, which keeps the work linear.
     let keyedSteps = Set(keyed.filter { $0.kind == .step }.map(\.step))
-    let sharedSteps = keyless.filter { $0.kind == .step && !keyedSteps.contains($0.step) }.oneOfEachSort
+    let sharedSteps = keylessSteps.filter { !keyedSteps.contains($0.step) }.oneOfEachSort
     let sharedAttempts = keyless.filter { $0.kind == .attempt }.oneOfEachSort
     let sharedDeliveries = acknowledged.filter { $0.businessKey == 0 }.oneOfEachSort
     let deliveries = Dictionary(grouping: acknowledged, by: \.businessKey)
     for own in keyed.groups(by: \.businessKey) {
       let attempts = sharedAttempts.filter { attempt in own.contains { $0.handler == attempt.handler } }
-      var request = self
-      (request.facts, request.doubt) = (own + attempts + sharedSteps, .guessed)
-      let effects = StandingEffects(request.facts, design)
+      let (request, effects) = part(with: own + attempts + sharedSteps)
       request.findOrphans(effects)
       request.findMissingSteps(effects, acknowledged: deliveries[own[0].businessKey, default: []] + sharedDeliveries)
       request.findSplitGroups(effects)
     }
+    // An attempt that lost its work may have lost its only span with the key too.
+    let anonymous = keyless.filter { $0.kind == .attempt && $0.flags.contains(.anonymous) }
+    let (request, effects) = part(with: anonymous + keylessSteps)
+    request.findMissingSteps(effects, acknowledged: acknowledged.filter { $0.flags.contains(.anonymous) })
+  }
+
+  private func part(with facts: [Fact]) -> (TriggerJudge, StandingEffects) {
+    var request = self
+    (request.facts, request.doubt) = (facts, .guessed)
+    return (request, StandingEffects(facts, design))
   }
 }
 

@@ -33,6 +33,7 @@ struct TriggerJudge {
     if isPromisedComplete { findOverdue(runs, effects) }
     guard !messages.isOpen, runs.isEmpty, !facts.contains(where: { $0.kind == .unfinished }) else {
       tally.openCount += 1
+      if isPromisedComplete, hasSeveralKeys { add(.openWithSeveralKeys, .absence, facts[0]) }
       return
     }
     guard isPromisedComplete else { return }
@@ -40,7 +41,7 @@ struct TriggerJudge {
     findMissingSteps(effects, acknowledged: messages.acknowledged)
     findSplitGroups(effects)
     findDivergence(effects)
-    findMissingWorkByKey(acknowledged: messages.acknowledged)
+    if hasSeveralKeys { findMissingWorkByKey(acknowledged: messages.acknowledged) }
   }
 
   func add(_ deviation: Deviation, _ certainty: Certainty, _ fact: Fact, seen: Int = 0, allowed: Int = 0) {
@@ -118,6 +119,7 @@ struct TriggerJudge {
         if isRepeated { add(.askedAgain(effect), .certain, all[0]) }
         continue
       }
+      guard !design[effect].onlySetsState else { continue }
       // After a refund, another trigger may charge for the same order.
       if isPerValue, design.catalogue.canUndo { found.certainty.insert(.guessed) }
       let deviation = Deviation.anomaly(.dup, subject(of: effect), design.graph[effect].handler, effect)
@@ -157,7 +159,7 @@ struct TriggerJudge {
   private func findRepeatsUnderNewKeys() {
     for tries in facts.filter({ $0.flags.contains(.countedApart) }).groups(by: \.path) {
       guard let other = tries.first(where: { $0.businessKey != tries[0].businessKey }),
-        let effect = other.step.flatMap({ design[$0].effect }), bounds[effect] == 1
+        let effect = other.step.flatMap({ design[$0].effect }), bounds[effect] == 1, !design[effect].onlySetsState
       else { continue }
       add(
         .anomaly(.dup, subject(of: effect), design.graph[effect].handler, effect), .guessed, other, seen: 2, allowed: 1)

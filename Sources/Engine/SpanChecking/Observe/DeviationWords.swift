@@ -85,7 +85,7 @@ struct DeviationWords {
       return on(node, "HW605", "ran \(seen) attempts at once, and the design allows \(allowed)", "concurrency")
     case .anomaly(let code, let subject, let handler, let step): return anomaly(code, subject, handler, step, extent)
     case .askedAgain, .retriedAfterFailure, .inBatch, .outsideDelivery, .hiddenWork, .unknownStatement, .unnamedSend,
-      .overdue, .secondStart:
+      .overdue, .secondStart, .withoutKey, .openWithSeveralKeys:
       return nil
     }
   }

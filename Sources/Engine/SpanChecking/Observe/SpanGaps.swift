@@ -63,9 +63,11 @@ struct SpanGaps {
     func gap(_ deviation: Deviation, _ reason: String) -> Gap? {
       guard let found = tally.occurrences(of: deviation, isComplete: isComplete)?.all else { return nil }
       let example = found.examples.first.map { ", as in trace \($0.place.trace.text)" } ?? ""
-      return Gap(counted(found.count, "trigger"), reason + example, isBlocking: !expected.isEmpty)
+      return Gap(counted(found.count, "trigger"), reason + example, isBlocking: !expected.isEmpty || forbidsMissingWork)
     }
-    return [gap(.hiddenWork, "the work on a message is in a batch, or not below its delivery")].compactMap(\.self)
+    let hidden = gap(.hiddenWork, "the work on a message is in a batch, or not below its delivery")
+    let shared = gap(.openWithSeveralKeys, "it has several business keys, and the work for one was still open")
+    return [hidden, shared].compactMap(\.self)
       + graph.channelIDs.compactMap {
         gap(.overdue(.channel($0)), "a message of `\(graph[$0].name)` has only failed or waited")
       }
@@ -129,6 +131,12 @@ struct SpanGaps {
     return (names + optional).withoutRepeats.filter { sources.expects(graph[$0]) }
   }
 
+  private var forbidsMissingWork: Bool {
+    [AnomalyCode.lost, .stuck, .partial, .saga].contains {
+      graph.expectations.never.contains($0) && sources.expects($0.rawValue)
+    }
+  }
+
   private func hasPassedUnseen(_ step: StepID) -> Bool {
     design[step].isMandatory && tally.finished[graph[step].handler.index] != nil
   }
@@ -174,6 +182,10 @@ struct SpanGaps {
     }
     if case .inBatch(let step) = deviation {
       return gap([step], "\(times) in a batch, \(unknown)", isBlocking: needed.contains(step))
+    }
+    if case .withoutKey(let step) = deviation {
+      let reason = "\(times) without a business key, in a trace that has several; put the key on its span"
+      return gap([step], reason, isBlocking: needed.contains(step) || forbidsMissingWork)
     }
     if case .outsideDelivery(let step) = deviation {
       // Where the recording ends, each message in progress may leave such an effect.

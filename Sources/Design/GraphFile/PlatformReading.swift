@@ -64,7 +64,12 @@ extension SourceMap {
   }
 
   /// True if the design's `expect` section mentions this name explicitly.
-  public func expects(_ name: String) -> Bool { root["expect"]?.texts.contains(name) ?? false }
+  public func expects(_ name: String) -> Bool {
+    guard let expect = root["expect"] else { return false }
+    // In `once: [{mail: user}]`, the name is a key.
+    let counted = ["once", "at_most_once"].flatMap { expect[$0]?.elements ?? [] }
+    return expect.texts.contains(name) || counted.contains { $0.pair(name) != nil }
+  }
 
   /// The reason that `tolerate` gives for accepting this anomaly for one of these names; nil if it is not tolerated.
   public func reason(toTolerate code: String, of names: [String]) -> String? {

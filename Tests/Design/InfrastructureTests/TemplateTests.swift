@@ -115,6 +115,12 @@ struct TemplateTests {
     #expect(try isDoubled(never: "DUP") && !isDoubled(never: "OOO"))
   }
 
+  @Test(arguments: ["once: [SendMail]", "once: [{SendMail: id}]", "at_most_once: [{SendMail: id}]"])
+  func `a guessed effect breaks an expectation that names it`(_ expect: String) throws {
+    let report = try Templates(Self.mailer, and: ["headway.yaml": "from: t.yaml\nexpect: {\(expect)}"]).report
+    #expect(report.search?.violations.contains { !$0.isDeclared && $0.code == .dup } == true)
+  }
+
   @Test func `the queues of other clouds`() throws {
     let templates = try Templates(
       """

@@ -240,8 +240,10 @@ import Testing
     #expect(try observe(design, outline, isComplete: true).findings == ["DIVERGE worker"])
   }
 
-  @Test func `an expected effect without a span is no pass`() throws {
-    let system = try observe(worker("{effect: mail}, {effect: bill}"), "worker consumer process 0-1 to=jobs")
+  @Test(arguments: ["once: [mail]", "once: [{mail: user}]"])
+  func `an expected effect without a span is no pass`(_ expect: String) throws {
+    let design = worker("{effect: mail}, {effect: bill}", expect: expect)
+    let system = try observe(design, "worker consumer process 0-1 to=jobs user=u")
     #expect(system.verdict == .inconclusive && system.gaps.contains("`worker/mail`: `expect` names it"))
   }
 }

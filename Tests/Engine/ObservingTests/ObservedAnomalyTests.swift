@@ -88,6 +88,29 @@ import Testing
     #expect(try observe(design, outline, isComplete: true).findings == ["DUP mail"])
   }
 
+  @Test func `an addition in another handler does not make a repeated reset a duplicate`() throws {
+    let design = """
+      channels: {jobs: queue, resets: queue}
+      rows: {stock: {by: k, range: [0, 9]}}
+      nodes:
+        web: {kind: client, do: [{send: resets}, {send: jobs}]}
+        worker: {handlers: {jobs: [{write: stock, add: 1}], resets: [{write: stock, to: 0}]}}
+      expect: {never: [DUP]}
+      """
+    let outline = """
+      web internal test 0-9
+        web producer send 0-1 to=resets
+        web producer send 1-2 to=jobs
+      worker consumer process 2-9 to=resets ^2
+        worker client query 3-4 sql=UPDATE+stock+SET+n=0
+      worker consumer process 12-19 to=resets ^2
+        worker client query 13-14 sql=UPDATE+stock+SET+n=0
+      worker consumer process 22-29 to=jobs ^3
+        worker client query 23-24 sql=UPDATE+stock+SET+n=n-1
+      """
+    #expect(try observe(design, outline, isComplete: true).findings == [])
+  }
+
   @Test(arguments: [[2, 1], [1, 2, 1]])
   func `an older message that sets a state is out of order`(_ offsets: [Int]) throws {
     let rest = "rows: {mail: {by: k, states: [new, sent]}}\nspans: {fields: {k: k}}"

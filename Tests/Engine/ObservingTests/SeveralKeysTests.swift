@@ -78,6 +78,12 @@ import Testing
     #expect(system.findings == findings && system.verdict == verdict)
   }
 
+  @Test func `a redelivery that does nothing loses nothing`() throws {
+    let second = "\n  worker internal mail 13-14 order=b\nworker consumer process 22-29 to=jobs ^3"
+    let system = try observeTwoJobs(first: "order=a", second: second)
+    #expect(system.findings == [] && system.verdict == .pass)
+  }
+
   @Test(arguments: ["once: [mail]", "once: [{mail: user}]", "never: [LOST]"])
   func `an effect without the key cannot stand for two orders`(_ expect: String) throws {
     let system = try observeTwoJobs(expect: expect, first: "user=u", second: "")

@@ -21,8 +21,6 @@ package final class ObservedDesign {
     var isProtected = false
     /// True if only the inbox of its transaction protects it, which would skip the statement altogether.
     var reliesOnInbox = false
-    /// Of the first step of an effect: true if all its steps are writes with `to`, whose repeat is no duplicate.
-    var onlySetsState = true
     /// The positions in `fieldNames` of its key, and of the field by which `once` counts it.
     var keyField: Int?
     var countingField: Int?
@@ -201,7 +199,6 @@ package final class ObservedDesign {
       own.keyField = field(step.verb.identity ?? (step.verb.ownEffect == nil ? nil : callersKey))
       own.countingField = field(catalogue.names[id.index].lazy.compactMap(graph.expectations.countingField).first)
       traits.append(own)
-      if let effect = own.effect, !setsState(id) { traits[effect.index].onlySetsState = false }
       for name in catalogue.names[id.index] { stepsByEffect[name, default: []].append(id) }
       var names = [step.label] + (step.verb.ownEffect.map { [graph[$0]] } ?? [])
       if case .read(let name, _, _) = step.verb { names.append(graph[name]) }
@@ -212,7 +209,7 @@ package final class ObservedDesign {
     for case .step(let step)? in mapping.selectors.map(\.part) { traits[step.index].hasSelector = true }
   }
 
-  private func setsState(_ id: StepID) -> Bool { if case .set? = graph[id].row?.change { true } else { false } }
+  func setsState(_ id: StepID) -> Bool { if case .set? = graph[id].row?.change { true } else { false } }
 
   private func passes(of id: StepID) -> Int? {
     var passes = 1

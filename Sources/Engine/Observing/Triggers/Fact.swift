@@ -43,6 +43,8 @@ struct Fact: SortRecord {
     static let empty = Self(rawValue: 1 << 12)
     /// Of an attempt and its delivery: neither it nor one of its steps has the business key.
     static let anonymous = Self(rawValue: 1 << 13)
+    /// Of a step: it is a write with `to`, whose repeat is no duplicate.
+    static let setsState = Self(rawValue: 1 << 14)
   }
 
   var root: Root

@@ -222,6 +222,8 @@ struct TraceFacts {
       fact.ownCertainty.insert(.guessed)
     } else if isRecognised || operation.steps.contains(where: { design[$0].isProtected }) {
       fact.flags.insert(.protected)
+    } else if operation.steps.allSatisfy(design.setsState) {
+      fact.flags.insert(.setsState)
     }
     fact.root.certainty.formUnion(fact.ownCertainty)
     if span.id == attempt.span.id, attempt.parent != .missing, attempt.node == traits.node { fact.flags.insert(.entry) }

@@ -31,10 +31,16 @@ extension TriggerJudge {
       request.findMissingSteps(effects, acknowledged: deliveries[own[0].businessKey, default: []] + sharedDeliveries)
       request.findSplitGroups(effects)
     }
-    // An attempt that lost its work may have lost its only span with the key too.
-    let anonymous = keyless.filter { $0.kind == .attempt && $0.flags.contains(.anonymous) }
-    let (request, effects) = part(with: anonymous + keylessSteps)
-    request.findMissingSteps(effects, acknowledged: acknowledged.filter { $0.flags.contains(.anonymous) })
+    findMissingWorkWithoutKey(steps: keylessSteps, acknowledged: acknowledged)
+  }
+
+  /// An attempt that lost its work may have lost its only span with the key too.
+  private func findMissingWorkWithoutKey(steps: [Fact], acknowledged: [Fact]) {
+    func message(_ delivery: Fact) -> UInt64 { mixed(delivery.sender, UInt64(delivery.handler?.raw ?? .max)) }
+    // A message that comes again is judged under the key of its other delivery.
+    let identified = Set(facts.filter { $0.kind == .delivery && !$0.flags.contains(.anonymous) }.map(message))
+    let (request, effects) = part(with: facts.filter { $0.kind == .attempt && $0.flags.contains(.anonymous) } + steps)
+    request.findMissingSteps(effects, acknowledged: acknowledged.filter { !identified.contains(message($0)) })
   }
 
   private func part(with facts: [Fact]) -> (TriggerJudge, StandingEffects) {

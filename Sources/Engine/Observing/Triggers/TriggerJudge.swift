@@ -100,7 +100,10 @@ struct TriggerJudge {
   private func findDuplicates() {
     guard hasEffectTwice else { return }
     // If the receiver has spans, they tell what became of a request that timed out.
-    let applied = facts.filter { $0.flags.contains(.applied) && ($0.result == .succeeded || !hasRecordedReceiver($0)) }
+    let applied = facts.filter {
+      $0.flags.contains(.applied) && !$0.flags.contains(.setsState)
+        && ($0.result == .succeeded || !hasRecordedReceiver($0))
+    }
     for all in applied.groups(by: { UInt64($0.step.flatMap { design[$0].effect }?.raw ?? 0) }) where all.count > 1 {
       guard let step = all[0].step, let effect = design[step].effect, all.contains(where: { $0.result == .succeeded })
       else { continue }
@@ -119,7 +122,6 @@ struct TriggerJudge {
         if isRepeated { add(.askedAgain(effect), .certain, all[0]) }
         continue
       }
-      guard !design[effect].onlySetsState else { continue }
       // After a refund, another trigger may charge for the same order.
       if isPerValue, design.catalogue.canUndo { found.certainty.insert(.guessed) }
       let deviation = Deviation.anomaly(.dup, subject(of: effect), design.graph[effect].handler, effect)
@@ -157,9 +159,10 @@ struct TriggerJudge {
 
   /// A retry may have made up a new business key, or may have gone on with the next order.
   private func findRepeatsUnderNewKeys() {
-    for tries in facts.filter({ $0.flags.contains(.countedApart) }).groups(by: \.path) {
+    let apart = facts.filter { $0.flags.contains(.countedApart) && !$0.flags.contains(.setsState) }
+    for tries in apart.groups(by: \.path) {
       guard let other = tries.first(where: { $0.businessKey != tries[0].businessKey }),
-        let effect = other.step.flatMap({ design[$0].effect }), bounds[effect] == 1, !design[effect].onlySetsState
+        let effect = other.step.flatMap({ design[$0].effect }), bounds[effect] == 1
       else { continue }
       add(
         .anomaly(.dup, subject(of: effect), design.graph[effect].handler, effect), .guessed, other, seen: 2, allowed: 1)

@@ -11,6 +11,20 @@ import Testing
 
 /// Edits that pass a check, or a part of it, and would make the real system worse.
 @Suite struct CautiousRemedyTests {
+  @Test(arguments: [("", 1), ("{write: job, to: running, from: [queued]}, ", 0)])
+  func `a guard takes its states from a read only if the row has not changed since`(_ claim: String, _ count: Int)
+    throws
+  {
+    let design = """
+      rows: {job: {by: id, states: [queued, running, done], initial: queued}}
+      nodes:
+        web: {kind: client, do: [{call: api}]}
+        api:
+          do: [{read: job, is: {running: [{stop: taken}], done: [{stop: done}]}}, \(claim){write: job, to: done}]
+      """
+    #expect(Proposer(try #require(Draft(load(design))), about: ["api"]).guardsFromReads.count == count)
+  }
+
   private func offers(for design: String) -> [String] { plan(load(design), mostRuns: 3_000).offers.map(\.text) }
 
   /// The design after each proposal.

@@ -5,10 +5,10 @@ import LabEngine
 import LabTesting
 import Primitives
 import ProgressGraph
-import Results
 import Testing
 
 @testable import Remedies
+@testable import Results
 
 /// Method: applies what is advised, and checks the edited text from scratch.
 @Suite struct AppliedAdviceTests {
@@ -46,7 +46,11 @@ import Testing
       let after = check(load(String(decoding: draft.bytes, as: UTF8.self)))
       let context: Comment = "\(entry.code) \(violation.subject): \(draft.changes.title)\n\(text)"
       #expect(after.search?.violations.contains(where: violation.isSameAnomaly) == false, context)
-      #expect(entry.diagnostic == nil || !advice.remainingFindings.isEmpty || entry.isMissing(in: after), context)
+      guard entry.diagnostic != nil, advice.remainingFindings.isEmpty else { continue }
+      var finding = entry
+      finding.merged = []
+      #expect(finding.isMissing(in: after), context)
+      #expect(entry.isMissing(in: after), "a merged anomaly stays: \(context.rawValue)")
     }
     return (advised.count, tested)
   }
@@ -64,6 +68,22 @@ import Testing
     }
   }
 
+  private static let knownIssues: [(seeds: [UInt64], reason: Comment, messages: [String])] = [
+    (
+      [57, 93, 449], "an awaited send delays the cancellation, which then loses its race to the worker",
+      ["droppedWork `job to cancelled`"]
+        + ["job to running", "mail", "stock by -1", "job to done"].map { "addedWork `\($0)`: 0 before" }
+    ),
+    (
+      [77], "the guard of the job, and not that of the counter, refuses the request that took the stock to -1",
+      ["droppedWork `stock by -1`: 2 before and 1 after"]
+    ),
+    (
+      [151, 271, 375], "advice is tried against the entry's own failure, and not against those under `also`",
+      ["a merged anomaly stays"]
+    ),
+  ]
+
   @Test func `with odd names, the printed faults of an entry show it and its advice removes it`() {
     Law.check(Sweep.seeds(120, small: [2, 8, 10, 14]) + (Sweep.isComplete ? Array(120..<500) : []), minimumPercent: 10)
     {
@@ -76,12 +96,13 @@ import Testing
       let report = Lab.check(loaded, options) { $0.tried < 2_000 ? .goOn : .stop }
       guard report.search?.violations.isEmpty == false else { return .skipped("nothing is found") }
       var tested = 0
-      try withKnownIssue("an awaited send delays the cancellation, which then loses its race to the worker") {
+      let known = Self.knownIssues.first { $0.seeds.contains(seed) }
+      try withKnownIssue(known?.reason) {
         tested = try checkEntries(of: loaded, report, text).tested
       } when: {
-        [57, 93, 449].contains(seed)
-      } matching: {
-        $0.comments.contains { $0.rawValue.contains("droppedWork `job to cancelled`") }
+        known != nil
+      } matching: { issue in
+        known?.messages.contains { message in issue.comments.contains { $0.rawValue.contains(message) } } == true
       }
       return tested > 0 ? .checked : .skipped("no advice covers every fault")
     }

@@ -86,6 +86,15 @@ struct Fact: SortRecord {
   }
 }
 
+extension [Fact] {
+  var firstKey: UInt64? { first { $0.businessKey != 0 }?.businessKey }
+
+  var hasSeveralKeys: Bool {
+    guard let firstKey else { return false }
+    return contains { $0.businessKey != 0 && $0.businessKey != firstKey }
+  }
+}
+
 /// Says which trigger a message was sent for.
 struct Sending: SortRecord {
   /// What a consumer knows of the message: a `spanKey` or a `messageKey`.

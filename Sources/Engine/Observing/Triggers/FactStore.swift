@@ -117,8 +117,8 @@ final class FactStore {
   func forEachTrigger(while goesOn: () -> Bool, _ judge: ([Fact]) -> Void) {
     let sharing = triggersSharingKeys(goesOn)
     forEachGroup(in: rooted, goesOn) { facts in
-      guard let key = facts.first(where: { $0.businessKey != 0 })?.businessKey else { return judge(facts) }
-      if facts.allSatisfy({ $0.businessKey == 0 || $0.businessKey == key }) {
+      guard let key = facts.firstKey else { return judge(facts) }
+      if !facts.hasSeveralKeys {
         guard sharing.seek(facts[0].root.key) != nil else { return judge(facts) }
         for fact in facts { regroup(fact, under: key) }
         return

@@ -4,11 +4,6 @@ import Results
 
 /// A trigger with several business keys is several requests, and an effect for one must not hide its loss for another.
 extension TriggerJudge {
-  var hasSeveralKeys: Bool {
-    guard let key = facts.first(where: { $0.businessKey != 0 })?.businessKey else { return false }
-    return facts.contains { $0.businessKey != 0 && $0.businessKey != key }
-  }
-
   /// Its findings are guesses: a handler may also work on two keys for one request.
   func findMissingWorkByKey(acknowledged: [Fact]) {
     let (keyed, keyless) = (facts.filter { $0.businessKey != 0 }, facts.filter { $0.businessKey == 0 })

@@ -33,7 +33,7 @@ struct TriggerJudge {
     if isPromisedComplete { findOverdue(runs, effects) }
     guard !messages.isOpen, runs.isEmpty, !facts.contains(where: { $0.kind == .unfinished }) else {
       tally.openCount += 1
-      if isPromisedComplete, hasSeveralKeys { add(.openWithSeveralKeys, .absence, facts[0]) }
+      if isPromisedComplete, facts.hasSeveralKeys { add(.openWithSeveralKeys, .absence, facts[0]) }
       return
     }
     guard isPromisedComplete else { return }
@@ -41,7 +41,7 @@ struct TriggerJudge {
     findMissingSteps(effects, acknowledged: messages.acknowledged)
     findSplitGroups(effects)
     findDivergence(effects)
-    if hasSeveralKeys { findMissingWorkByKey(acknowledged: messages.acknowledged) }
+    if facts.hasSeveralKeys { findMissingWorkByKey(acknowledged: messages.acknowledged) }
   }
 
   func add(_ deviation: Deviation, _ certainty: Certainty, _ fact: Fact, seen: Int = 0, allowed: Int = 0) {

@@ -22,9 +22,10 @@ extension Proposer {
   var guardsFromReads: [Proposal] {
     rewrites.compactMap { read, write in
       guard let access = graph[write].row, let row = access.declared.map({ graph.rows[$0] }), !access.isGuarded,
-        case .set(let next) = access.change, let refusal = refusal(of: write, after: read),
-        !changesRow(between: read, and: write)
+        case .set(let next) = access.change, let refusal = refusal(of: write, after: read)
       else { return nil }
+      // After a claim, the row is no longer in a state that the read has accepted.
+      if let claim = transition(before: write), claim > read { return nil }
       let possible = row.values.filter { $0 != .missing || row.initial == .missing }
       let sources = possible.filter { !coupling.wiring.guards.skips(write, if: read, finds: $0) }
       guard !sources.isEmpty, !sources.contains(next) else { return nil }
@@ -32,14 +33,6 @@ extension Proposer {
       let change = Change(
         .transition, graph[row.name], [.set(part, "from", .list(sources.map(row.value))), .set(part, "else", refusal)])
       return [warningIfLate(sources == [.missing] ? change.named(.uniqueInsert) : change, guarding: write, by: "from")]
-    }
-  }
-
-  /// After a claim, the row is no longer in a state that the read has accepted.
-  private func changesRow(between read: StepID, and write: StepID) -> Bool {
-    index.steps(of: graph[write].handler).contains {
-      $0 > read && graph[$0].isTransition && graph[$0].row?.declared == graph[write].row?.declared
-        && index.precedes($0, write)
     }
   }
 

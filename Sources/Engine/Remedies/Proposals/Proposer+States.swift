@@ -53,12 +53,16 @@ extension Proposer {
     case listedEarlier, notFinal
   }
 
+  /// The handler's last transition of the same row on the way to this write.
+  func transition(before write: StepID) -> StepID? {
+    index.steps(of: graph[write].handler).last {
+      graph[$0].isTransition && graph[$0].row?.declared == graph[write].row?.declared && index.precedes($0, write)
+    }
+  }
+
   private func knownStates(before write: StepID) -> [RowState]? {
     let (handler, row) = (graph[write].handler, graph[write].row?.declared)
-    let earlier = index.steps(of: handler).last {
-      graph[$0].isTransition && graph[$0].row?.declared == row && index.precedes($0, write)
-    }
-    if case .set(let state) = earlier.flatMap({ graph[$0].row?.change }) { return [state] }
+    if case .set(let state) = transition(before: write).flatMap({ graph[$0].row?.change }) { return [state] }
     return graph.scan(of: handler).flatMap { graph[$0].row?.declared == row ? graph[$0].row?.states : nil }
   }
 

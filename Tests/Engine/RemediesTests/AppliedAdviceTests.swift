@@ -70,7 +70,11 @@ import Testing
 
   private static let knownIssues: [(seeds: [UInt64], reason: Comment, messages: [String])] = [
     (
-      [57, 93, 449], "an awaited send delays the cancellation, which then loses its race to the worker",
+      [57], "an awaited send delays the cancellation, which then loses its race to the worker",
+      ["droppedWork `job to cancelled`"]
+    ),
+    (
+      [93, 449], "the cancellation loses that race too, and the worker then does the job",
       ["droppedWork `job to cancelled`"]
         + ["job to running", "mail", "stock by -1", "job to done"].map { "addedWork `\($0)`: 0 before" }
     ),

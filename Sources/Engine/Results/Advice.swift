@@ -58,7 +58,7 @@ public struct Advice: Equatable, Codable, Sendable {
 
   /// The suggested edits, to be applied together; empty if no edit helped.
   public var remedies: [Remedy]
-  /// The anomalies that were to be removed, but that the run still shows with the suggested edits applied.
+  /// The anomalies that were to be removed, but that a run still shows with the suggested edits applied.
   public var remaining: [FailureID]
   public var obstacle: Obstacle?
 

@@ -39,7 +39,7 @@ import Testing
     }
     var tested = 0
     for (position, draft) in advised {
-      let entry = try #require(report.problems.first { $0.witness?.index == position && $0.violation != nil })
+      var entry = try #require(report.problems.first { $0.witness?.index == position && $0.violation != nil })
       let violation = try #require(entry.violation)
       guard let advice = violation.advice, advice.coversEveryFault else { continue }
       tested += 1
@@ -50,7 +50,8 @@ import Testing
       var finding = entry
       finding.merged = []
       #expect(finding.isMissing(in: after), context)
-      #expect(entry.isMissing(in: after), "a merged anomaly stays: \(context.rawValue)")
+      entry.merged.removeAll { $0.violation.map { advice.remaining.contains($0.failure) } == true }
+      #expect(entry.isMissing(in: after), "a merged anomaly stays, and is not named: \(context.rawValue)")
     }
     return (advised.count, tested)
   }
@@ -82,10 +83,6 @@ import Testing
       [77], "the guard of the job, and not that of the counter, refuses the request that took the stock to -1",
       ["droppedWork `stock by -1`: 2 before and 1 after"]
     ),
-    (
-      [151, 271, 375], "advice is tried against the entry's own failure, and not against those under `also`",
-      ["a merged anomaly stays"]
-    ),
   ]
 
   @Test func `with odd names, the printed faults of an entry show it and its advice removes it`() {
@@ -110,6 +107,29 @@ import Testing
       }
       return tested > 0 ? .checked : .skipped("no advice covers every fault")
     }
+  }
+
+  @Test(arguments: [true, false])
+  func `advice names a consequence that another fault still causes`(dropsParcels: Bool) throws {
+    let loaded = load(
+      """
+      nodes:
+        web: {kind: client, do: [{call: shop, retry: 1}]}
+        shop: {do: [{tx: [{write: order, key: id}, {send: mails}, {send: parcels}]}]}
+        mailer: {trigger: mails, do: [{effect: email, key: id}]}
+        packer: {trigger: parcels, do: [{effect: ship, key: id}]}
+      channels:
+        mails: {kind: queue, max_deliveries: 2}
+        parcels: {kind: queue, max_deliveries: 2, dlq: \(!dropsParcels)}
+      expect: {all_or_none: [[order, email, ship]]}
+      """)
+    var report = check(loaded)
+    Lab.advise(onCheck: &report, of: loaded, idealLogs)
+    let entry = try #require(report.problems.first { $0.violation?.failure == FailureID(.lost, "mails") })
+    let saga = FailureID(.saga, "order, email, ship")
+    #expect(entry.consequences.map(\.failure) == [saga])
+    #expect(entry.violation?.advice?.remedies.map(\.edit) == ["`dlq: true` on `mails`"])
+    #expect(entry.violation?.advice?.remaining == (dropsParcels ? [saga] : []))
   }
 
   @Test func `advice on a design that is too large for a whole search names the step that it disables`() throws {

@@ -72,11 +72,12 @@ extension Lab {
     guard !scenarios.isEmpty || !entries.isEmpty, let draft = Draft(loaded) else { return [] }
     var waiting = scenarios.count + entries.count
     let survey = AdviceSurvey(of: draft, options, checked: report, mostActions: budget.left / 3, pace: pace)
-    func advice(against symptoms: [FailureID], _ failure: FailingRun, steps: Int, finding: Diagnostic? = nil) -> (
+    func advice(against symptoms: [FailureID], _ failure: FailingRun, steps: Int, entry: Problem? = nil) -> (
       Advice, Draft?
     )? {
       let goal = RunGoal(failure, allowance: budget.share(among: waiting), pace: pace)
-      goal.findings = finding.map { [$0] } ?? []
+      goal.findings = entry?.diagnostic.map { [$0] } ?? []
+      goal.consequences = entry?.consequences.map(\.failure) ?? []
       let advice = goal.advice(
         on: draft, against: symptoms, steps: steps, slack: min(40_000, 4_000 + 10 * steps), survey: survey)
       budget.left -= goal.spent + survey.takeCost()
@@ -96,7 +97,7 @@ extension Lab {
       guard let (position, found) = entry.witness else { return nil }
       var failure = FailingRun(RunSpecification(found), in: draft.graph, options)
       failure.scope = .everyFault
-      let result = advice(against: [found.failure], failure, steps: found.steps, finding: entry.diagnostic)
+      let result = advice(against: [found.failure], failure, steps: found.steps, entry: entry)
       report.search?.violations[position].advice = result?.0
       return result?.0.remedies.isEmpty == false ? result?.1.map { (position, $0) } : nil
     }

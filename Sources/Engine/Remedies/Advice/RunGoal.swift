@@ -22,6 +22,8 @@ final class RunGoal: Goal {
   private let allowance: Int
   /// The findings of rules that the run proves. The edits should end them too.
   var findings: [Diagnostic] = []
+  /// The other failures of the run's entry. They do not guide the search, but the advice names those that stay.
+  var consequences: [FailureID] = []
   private var survey: AdviceSurvey?
   /// False while there is hope of ending all anomalies, since the steps on the way need no search each.
   private var surveysPartialCures = false
@@ -90,7 +92,8 @@ final class RunGoal: Goal {
     let remaining = wanted.filter(best.symptoms.contains)
     let obstacle = remaining.isEmpty ? nil : Diagnosis(best, of: remaining).obstacle ?? obstacleOfSearch
     let remedies = best.draft.changes.map { $0.remedy(in: best.draft.graph) }
-    var advice = Advice(remedies, remaining: remaining, obstacle: obstacle)
+    let lasting = remedies.isEmpty ? [] : consequences.filter((best.symptoms + best.searchedFailures).contains)
+    var advice = Advice(remedies, remaining: (remaining + lasting).withoutRepeats, obstacle: obstacle)
     advice.remainingFindings = best.findings.map { findings[$0].code }
     advice.coversEveryFault = !advice.remedies.isEmpty && self.survey?.whole != nil
     advice.behaviorChanges = behaviorChanges(in: best)
@@ -229,6 +232,7 @@ final class RunGoal: Goal {
     let scopes: [Set<NamedFault.Site>?] = survey.whole == nil ? [sites] : sites.isEmpty ? [nil] : [sites, nil]
     for scope in scopes {
       guard let found = search(deployment, for: wanted, at: scope) else { return false }
+      trial.searchedFailures += found.failures
       if let reached = found.coverage { trial.disabledSteps = survey.disabledSteps(in: draft, reached: reached) }
       for plan in found.failing {
         guard let run = execute(plan, on: deployment, draft, limit: budget) else { return false }

@@ -27,6 +27,8 @@ struct RunTrial: Trial {
   var findings: [Int] = []
   /// Empty until a search of every fault has shown any.
   var disabledSteps: [BehaviorChange] = []
+  /// What a search of faults has shown in this design, whether or not the edits were meant to end it.
+  var searchedFailures: [FailureID] = []
   /// What the edits add under other faults.
   private var harms: [FailureID] = []
   let faults: [Fault]

@@ -10,6 +10,8 @@ import Synchronization
 package struct FaultSurvey {
   /// The first runs with such a failure.
   package let failing: [RunPlan]
+  /// All that the search saw before it ended.
+  package let failures: [FailureID]
   /// Empty if there is such a run.
   package let harms: [RunHarms]
   /// Nil if the search ended early, or was limited to `sites`.
@@ -23,7 +25,7 @@ package struct FaultSurvey {
   ///   - load: as `SearchOptions.onlyLoad`.
   ///   - budget: the number of actions left for all runs.
   package init?(
-    of deployment: Deployment, seed: UInt64, for failures: [FailureID] = [], at sites: Set<NamedFault.Site>? = nil,
+    of deployment: Deployment, seed: UInt64, for wanted: [FailureID] = [], at sites: Set<NamedFault.Site>? = nil,
     around nodes: [NodeID]? = nil, under load: Load? = nil, budget: inout Int
   ) {
     let graph = deployment.graph
@@ -35,14 +37,14 @@ package struct FaultSurvey {
     options.notesHarms = true
     options.thinsRepeats = true
     var search = WholeSearch(deployment, options, crew: OneByOne())
-    let isWanted: @Sendable (SearchTally.Finding) -> Bool = {
-      failures.contains(FailureID($0.code, $0.subject(in: graph)))
-    }
+    let failure: @Sendable (SearchTally.Finding) -> FailureID = { FailureID($0.code, $0.subject(in: graph)) }
+    let isWanted: @Sendable (SearchTally.Finding) -> Bool = { wanted.contains(failure($0)) }
     let isFound = Atomic(false)
     search.onFindings = { isFound.store($0.contains(where: isWanted), ordering: .relaxed) }
     let result = search.run { _ in isFound.load(ordering: .relaxed) ? .stop : .goOn }
     let tally = result.tally
     budget -= tally.steps
+    failures = tally.findings.map(failure)
     failing = tally.findings.filter(isWanted).map {
       let load = graph.usualLoad(sharing: $0.same, starts: $0.starts)
       return RunPlan(name: "advice", load: load, faults: $0.faults, choices: $0.choices, outcome: nil)

@@ -58,12 +58,14 @@ public struct Advice: Equatable, Codable, Sendable {
 
   /// The suggested edits, to be applied together; empty if no edit helped.
   public var remedies: [Remedy]
-  /// The anomalies that were to be removed, but that a run still shows with the suggested edits applied.
+  /// The anomalies that were to be removed, but that the run still shows with the suggested edits applied.
   public var remaining: [FailureID]
   public var obstacle: Obstacle?
 
   /// The codes of the findings that this run proves, and that their rules still report after the edits.
   public var remainingFindings: [String] = []
+  /// The other failures of its entry that some fault still causes after the edits.
+  public var remainingConsequences: [FailureID] = []
   /// False if the edits were tried only under the faults of this run.
   public var coversEveryFault = false
   /// What the edits change besides. None of these rules them out.

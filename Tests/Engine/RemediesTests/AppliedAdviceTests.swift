@@ -39,19 +39,19 @@ import Testing
     }
     var tested = 0
     for (position, draft) in advised {
-      var entry = try #require(report.problems.first { $0.witness?.index == position && $0.violation != nil })
+      let entry = try #require(report.problems.first { $0.witness?.index == position && $0.violation != nil })
       let violation = try #require(entry.violation)
       guard let advice = violation.advice, advice.coversEveryFault else { continue }
       tested += 1
       let after = check(load(String(decoding: draft.bytes, as: UTF8.self)))
       let context: Comment = "\(entry.code) \(violation.subject): \(draft.changes.title)\n\(text)"
       #expect(after.search?.violations.contains(where: violation.isSameAnomaly) == false, context)
+      let failures = (after.search?.violations ?? []).map(\.failure)
+      #expect(advice.remainingConsequences == entry.consequences.map(\.failure).filter(failures.contains), context)
       guard entry.diagnostic != nil, advice.remainingFindings.isEmpty else { continue }
       var finding = entry
       finding.merged = []
       #expect(finding.isMissing(in: after), context)
-      entry.merged.removeAll { $0.violation.map { advice.remaining.contains($0.failure) } == true }
-      #expect(entry.isMissing(in: after), "a merged anomaly stays, and is not named: \(context.rawValue)")
     }
     return (advised.count, tested)
   }
@@ -129,7 +129,8 @@ import Testing
     let saga = FailureID(.saga, "order, email, ship")
     #expect(entry.consequences.map(\.failure) == [saga])
     #expect(entry.violation?.advice?.remedies.map(\.edit) == ["`dlq: true` on `mails`"])
-    #expect(entry.violation?.advice?.remaining == (dropsParcels ? [saga] : []))
+    #expect(entry.violation?.advice?.remaining == [])
+    #expect(entry.violation?.advice?.remainingConsequences == (dropsParcels ? [saga] : []))
   }
 
   @Test func `advice on a design that is too large for a whole search names the step that it disables`() throws {

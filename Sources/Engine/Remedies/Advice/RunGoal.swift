@@ -92,8 +92,10 @@ final class RunGoal: Goal {
     let remaining = wanted.filter(best.symptoms.contains)
     let obstacle = remaining.isEmpty ? nil : Diagnosis(best, of: remaining).obstacle ?? obstacleOfSearch
     let remedies = best.draft.changes.map { $0.remedy(in: best.draft.graph) }
-    let lasting = remedies.isEmpty ? [] : consequences.filter((best.symptoms + best.searchedFailures).contains)
-    var advice = Advice(remedies, remaining: (remaining + lasting).withoutRepeats, obstacle: obstacle)
+    var advice = Advice(remedies, remaining: remaining, obstacle: obstacle)
+    if !remedies.isEmpty {
+      advice.remainingConsequences = consequences.filter((best.symptoms + best.searchedFailures).contains)
+    }
     advice.remainingFindings = best.findings.map { findings[$0].code }
     advice.coversEveryFault = !advice.remedies.isEmpty && self.survey?.whole != nil
     advice.behaviorChanges = behaviorChanges(in: best)

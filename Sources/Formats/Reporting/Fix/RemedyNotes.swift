@@ -73,7 +73,7 @@ extension JSONWriter {
   mutating func fields(of advice: Advice) {
     words("edits", advice.remedies.map(\.edit))
     fields(of: advice.notes)
-    words("remaining", advice.remaining.map(\.words) + advice.remainingFindings)
+    words("remaining", (advice.remaining + advice.remainingConsequences).map(\.words) + advice.remainingFindings)
     field("obstacle", advice.obstacle?.words)
     field("coversEveryFault", advice.coversEveryFault)
     list("alsoEnds", advice.alsoEnds) { $0.field("violation", $1) }

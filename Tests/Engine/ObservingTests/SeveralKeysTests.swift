@@ -49,14 +49,14 @@ import Testing
   }
 
   /// Two orders are sent, and their deliveries have no key. `first` and `second` continue the spans of each.
-  private func observeTwoJobs(expect: String = "once: [mail]", first: String, second: String, third: String = "") throws
-    -> (verdict: Verdict, findings: [String], gaps: String)
-  {
+  private func observeTwoJobs(
+    step: String = "{effect: mail}", expect: String = "once: [mail]", first: String, second: String, third: String = ""
+  ) throws -> (verdict: Verdict, findings: [String], gaps: String) {
     let design = """
       channels: {jobs: queue}
       nodes:
         web: {kind: client, do: [{send: jobs}]}
-        worker: {trigger: jobs, do: [{effect: mail}]}
+        worker: {trigger: jobs, do: [\(step)]}
       expect: {\(expect)}
       spans: {fields: {order: order}}
       """
@@ -82,6 +82,15 @@ import Testing
     let second = "\n  worker internal mail 13-14 order=b\nworker consumer process 22-29 to=jobs ^3"
     let system = try observeTwoJobs(first: "order=a", second: second)
     #expect(system.findings == [] && system.verdict == .pass)
+  }
+
+  @Test(arguments: [("\n  worker internal mail 23-24 order=b", [], Verdict.pass), ("", ["LOST jobs?"], .inconclusive)])
+  func `a failed step with the key does not excuse its redelivery`(
+    _ retry: String, _ findings: [String], _ verdict: Verdict
+  ) throws {
+    let second = " !\n  worker internal mail 13-14 order=b !\nworker consumer process 22-29 to=jobs ^3" + retry
+    let system = try observeTwoJobs(step: "{effect: mail, key: order}", first: "order=a", second: second)
+    #expect(system.findings == findings && system.verdict == verdict)
   }
 
   @Test(arguments: ["once: [mail]", "once: [{mail: user}]", "never: [LOST]"])

@@ -51,10 +51,15 @@ struct TraceFacts {
     return fact
   }
 
+  /// Only a step that took effect counts. A failed or rolled-back one leaves no fact under which to judge the attempt.
   private func hasStep(with field: Int, in attempt: Attempt) -> Bool {
-    attempt.operations.contains { operation in
-      !operation.steps.isEmpty
-        && (operation.span.fields[field] != 0 || operation.callees.contains { $0.attempt.span.fields[field] != 0 })
+    attempt.triesByStep.contains { tries in
+      committed(tries, in: attempt).contains { operation, _ in
+        guard isAnswered(operation), design[operation.steps[0]].effect != nil else {
+          return operation.hasSucceeded && operation.span.fields[field] != 0
+        }
+        return operation.callees.contains { $0.attempt.result == .succeeded && $0.attempt.span.fields[field] != 0 }
+      }
     }
   }
 
@@ -123,8 +128,7 @@ struct TraceFacts {
   private func addSteps(_ tries: [Operation], in attempt: Attempt) {
     let steps = tries[0].steps
     for (operation, certainty) in committed(tries, in: attempt) {
-      // The server knows better than its caller whether it did the work.
-      let isAnswered = operation.isCall && design.graph[steps[0]].verb.callee != nil && !operation.callees.isEmpty
+      let isAnswered = self.isAnswered(operation)
       let isEffect = design[steps[0]].effect != nil
       for callee in operation.callees where isAnswered && isEffect && callee.attempt.result == .succeeded {
         addEffect(of: operation, callee.attempt.span, in: attempt, certainty)
@@ -154,6 +158,11 @@ struct TraceFacts {
         store.add(fact(.unfinished, operation.span, in: attempt))
       }
     }
+  }
+
+  /// The server knows better than its caller whether it did the work.
+  private func isAnswered(_ operation: Operation) -> Bool {
+    operation.isCall && design.graph[operation.steps[0]].verb.callee != nil && !operation.callees.isEmpty
   }
 
   private func addFailure(of operation: Operation, in attempt: Attempt) {

@@ -93,6 +93,34 @@ import Testing
     #expect(system.findings == findings && system.verdict == verdict)
   }
 
+  @Test func `a call whose reply is lost gives its delivery the key`() throws {
+    let design = """
+      channels: {jobs: queue}
+      nodes:
+        web: {kind: client, do: [{send: jobs}]}
+        worker: {trigger: jobs, do: [{call: mailer}]}
+        mailer: {do: [{effect: mail, key: order}]}
+      expect: {once: [mail]}
+      spans: {fields: {order: order}}
+      """
+    let outline = """
+      web internal test 0-50
+        web producer send 0-1 to=jobs order=a
+        web producer send 1-2 to=jobs order=b
+      worker consumer process 2-9 to=jobs ^2
+        worker client POST 3-8 order=a
+          mailer server POST 4-7 order=a
+            mailer internal mail 5-6 order=a
+      worker consumer process 12-19 to=jobs ^3 !
+        worker client POST 13-18 order=b !
+          mailer server POST 14-17 order=b
+            mailer internal mail 15-16 order=b
+      worker consumer process 22-29 to=jobs ^3
+      """
+    let system = try observe(design, outline, isComplete: true)
+    #expect(system.findings == [] && system.verdict == .pass)
+  }
+
   @Test(arguments: ["once: [mail]", "once: [{mail: user}]", "never: [LOST]"])
   func `an effect without the key cannot stand for two orders`(_ expect: String) throws {
     let system = try observeTwoJobs(expect: expect, first: "user=u", second: "")

@@ -41,7 +41,7 @@ struct Fact: SortRecord {
     static let countedApart = Self(rawValue: 1 << 11)
     /// Of a delivery: no span stands below it.
     static let empty = Self(rawValue: 1 << 12)
-    /// Of an attempt and its delivery: neither it nor a step that took effect has the business key.
+    /// Of an attempt and its delivery: neither it nor a fact of its steps has the business key.
     static let anonymous = Self(rawValue: 1 << 13)
     /// Of a step: it is a write with `to`, whose repeat is no duplicate.
     static let setsState = Self(rawValue: 1 << 14)

@@ -12,6 +12,8 @@ struct TraceFacts {
   private var abandoned: [ObjectIdentifier: HandlerID] = [:]
   /// The first send of each message that its consumer sent again.
   private var firstSenders: [UInt64: UInt64] = [:]
+  /// The facts of the current attempt's steps. They are stored after its own, which depend on them.
+  private var stepFacts: [(fact: Fact, key: UInt64?)] = []
 
   static func add(_ trace: MappedTrace, to store: FactStore) {
     var facts = TraceFacts(trace: trace, design: trace.design, store: store)
@@ -19,6 +21,9 @@ struct TraceFacts {
   }
 
   private mutating func add(_ attempt: Attempt) {
+    findAbandoned(below: attempt)
+    stepFacts.removeAll(keepingCapacity: true)
+    for tries in attempt.triesByStep { addSteps(tries, in: attempt) }
     if attempt.isDelivery { addMessages(.delivery, attempt.span, of: attempt) }
     if attempt.node != nil, !attempt.isPoll, !attempt.root.isBatch,
       attempt.hasSpan || attempt.hasSteps || attempt.span.role == .workflowEnd
@@ -31,36 +36,27 @@ struct TraceFacts {
       own.root.certainty.formUnion(attempt.certainty)
       store.add(own)
     }
-    findAbandoned(below: attempt)
     for operation in attempt.operations {
       if operation.span.role == .send { addSend(operation, in: attempt) }
       guard operation.hasSucceeded else { continue }
       if operation.span.role == .ack { addMessages(.ack, operation.span, of: attempt) }
       if operation.span.role == .deadLetter { addMessages(.parked, operation.span, of: attempt) }
     }
-    for tries in attempt.triesByStep { addSteps(tries, in: attempt) }
+    for (fact, key) in stepFacts {
+      if let key { store.add(fact, under: key) } else { store.add(fact) }
+    }
   }
 
   private func fact(_ kind: Fact.Kind, _ span: SpanRecord, in attempt: Attempt) -> Fact {
     var fact = Fact(kind, span, in: attempt)
     guard let field = design.businessKey else { return fact }
     fact.businessKey = span.fields[field]
-    if kind == .attempt || kind == .delivery, fact.businessKey == 0, !hasStep(with: field, in: attempt) {
+    // A step's span is not enough: a failed or rolled-back step may leave no fact under which to judge the attempt.
+    if kind == .attempt || kind == .delivery, fact.businessKey == 0, stepFacts.allSatisfy({ $0.fact.businessKey == 0 })
+    {
       fact.flags.insert(.anonymous)
     }
     return fact
-  }
-
-  /// Only a step that took effect counts. A failed or rolled-back one leaves no fact under which to judge the attempt.
-  private func hasStep(with field: Int, in attempt: Attempt) -> Bool {
-    attempt.triesByStep.contains { tries in
-      committed(tries, in: attempt).contains { operation, _ in
-        guard isAnswered(operation), design[operation.steps[0]].effect != nil else {
-          return operation.hasSucceeded && operation.span.fields[field] != 0
-        }
-        return operation.callees.contains { $0.attempt.result == .succeeded && $0.attempt.span.fields[field] != 0 }
-      }
-    }
   }
 
   // MARK: Messages
@@ -125,10 +121,13 @@ struct TraceFacts {
 
   // MARK: Steps
 
-  private func addSteps(_ tries: [Operation], in attempt: Attempt) {
+  private mutating func addStepFact(_ fact: Fact, under key: UInt64? = nil) { stepFacts.append((fact, key)) }
+
+  private mutating func addSteps(_ tries: [Operation], in attempt: Attempt) {
     let steps = tries[0].steps
     for (operation, certainty) in committed(tries, in: attempt) {
-      let isAnswered = self.isAnswered(operation)
+      // The server knows better than its caller whether it did the work.
+      let isAnswered = operation.isCall && design.graph[steps[0]].verb.callee != nil && !operation.callees.isEmpty
       let isEffect = design[steps[0]].effect != nil
       for callee in operation.callees where isAnswered && isEffect && callee.attempt.result == .succeeded {
         addEffect(of: operation, callee.attempt.span, in: attempt, certainty)
@@ -152,26 +151,21 @@ struct TraceFacts {
         var done = fact(.step, operation.span, in: attempt)
         (done.step, done.result) = (step, .succeeded)
         if steps.count > 1 { done.root.certainty.insert(.guessed) }
-        store.add(done)
+        addStepFact(done)
       }
       if case .call(let call) = design.graph[steps[0]].verb, !call.isAwaited, operation.callees.isEmpty, !isEffect {
-        store.add(fact(.unfinished, operation.span, in: attempt))
+        addStepFact(fact(.unfinished, operation.span, in: attempt))
       }
     }
   }
 
-  /// The server knows better than its caller whether it did the work.
-  private func isAnswered(_ operation: Operation) -> Bool {
-    operation.isCall && design.graph[operation.steps[0]].verb.callee != nil && !operation.callees.isEmpty
-  }
-
-  private func addFailure(of operation: Operation, in attempt: Attempt) {
+  private mutating func addFailure(of operation: Operation, in attempt: Attempt) {
     guard operation.span.result == .failed, !operation.span.flags.contains(.rejected), !attempt.root.isBatch,
       !design[operation.steps[0]].isProtected
     else { return }
     var failure = fact(.failure, operation.span, in: attempt)
     failure.step = design[operation.steps[0]].effect
-    store.add(failure)
+    addStepFact(failure)
   }
 
   /// Leaves out the writes that were rolled back, and the further statements of one write.
@@ -217,7 +211,9 @@ struct TraceFacts {
     return design.isTransactional(step) ? nil : .refutable
   }
 
-  private func addEffect(of operation: Operation, _ span: SpanRecord, in attempt: Attempt, _ certainty: Certainty) {
+  private mutating func addEffect(
+    of operation: Operation, _ span: SpanRecord, in attempt: Attempt, _ certainty: Certainty
+  ) {
     let (step, traits) = (operation.steps[0], design[operation.steps[0]])
     var fact = fact(.step, span, in: attempt)
     (fact.step, fact.path, fact.flags) = (step, operation.path, .applied)
@@ -242,12 +238,12 @@ struct TraceFacts {
     if let field = traits.countingField, span.fields[field] != 0 {
       var counted = fact
       counted.flags.insert(.perValue)
-      store.add(counted, under: mixed(span.fields[field], UInt64(field)))
+      addStepFact(counted, under: mixed(span.fields[field], UInt64(field)))
       fact.flags.remove(.applied)
       if attempt.root.isBatch { return }
     }
-    guard attempt.root.isBatch else { return store.add(fact) }
-    guard fact.businessKey == 0 else { return store.add(fact, under: fact.businessKey) }
+    guard attempt.root.isBatch else { return addStepFact(fact) }
+    guard fact.businessKey == 0 else { return addStepFact(fact, under: fact.businessKey) }
     trace.tally.add(.inBatch(step), .certain, at: span.place)
   }
 

@@ -7,7 +7,7 @@ import Text
 
 /// The text of advice: the pattern or purpose of each remedy, followed by its edit in parentheses.
 extension Advice {
-  /// True if its edits end the whole problem.
+  /// True if its edits end the failure and its findings. A consequence may have other causes.
   package var isComplete: Bool { !remedies.isEmpty && remaining.isEmpty && remainingFindings.isEmpty }
 
   package var names: String { remedies.inOrderOfTitle.map(\.name).withoutRepeats.joined(separator: "; ") }

@@ -226,8 +226,7 @@ import Testing
     for link in links { pairs.insert([link.from.raw, link.to.raw]) }
     let bothWays = faults.filter { if case .partition(_, _, false, _) = $0.kind { true } else { false } }
     #expect(bothWays.count { $0.point == .at(.start) } == 2 * pairs.count)
-    let later = bothWays.filter { $0.point != .at(.start) }
-    #expect(later.count == 1 && later.allSatisfy { $0.text.contains("plan") && $0.text.contains("stock") }, "the undo")
+    #expect(bothWays.count { $0.point != .at(.start) } == messages - pairs.count)
     #expect(count { if case .partition(_, _, true, _) = $0 { true } else { false } } == messages - pairs.count)
   }
 

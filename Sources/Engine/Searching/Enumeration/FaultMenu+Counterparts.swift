@@ -51,9 +51,7 @@ extension FaultMenu {
     guard message.carriesWork else { return [] }
     let (sender, receiver) = (end(link.from), end(link.to))
     var kinds: [FaultKind] = []
-    if canCut(link) {
-      kinds += [true, false].map { .partition(receiver, sender, oneWay: $0, for: longOutage) }
-    }
+    if canCut(link) { kinds.append(.partition(receiver, sender, oneWay: true, for: longOutage)) }
     // The caller's timeout fires early, as if the reply were late.
     if message == .request, let caller = sender.node, isWorker[caller.index], !deployment.graph.isOnPlatform {
       kinds.append(.skew(caller, by: delay, for: .seconds(10)))

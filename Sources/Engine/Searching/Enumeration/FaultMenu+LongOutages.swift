@@ -190,10 +190,9 @@ extension FaultMenu {
       // `short: .zero` skips the shortest duration, because a short partition is the same as a dropped message.
       let cut = FaultKind.partition(end(link.from), end(link.to), oneWay: true, for: longOutage)
       add(cut, .partition, place: 2, short: toleratesByFault ? nil : .zero)
-      if hasOtherWork(against: link, than: kind) {
-        let both = FaultKind.partition(end(link.to), end(link.from), oneWay: false, for: longOutage)
-        add(both, .partition, place: 3, short: toleratesByFault ? nil : .zero)
-      }
+      // One way lets the opposite work through, such as an undo, and a crash would also stop a third party's work.
+      let both = FaultKind.partition(end(link.to), end(link.from), oneWay: false, for: longOutage)
+      add(both, .partition, place: 3, short: toleratesByFault ? nil : .zero)
     }
     if kind == .record || kind == .ack, case .channel(let channel) = end(link.to),
       !isFirst && losesStateWithTime(channel) || mustRideOut(.channel(channel))
@@ -209,12 +208,6 @@ extension FaultMenu {
     add(.slow(node, by: onPlatform(longOutage, of: node), for: longOutage), .slow, short: pause)
     add(.slow(node, by: onPlatform(pause, of: node), for: longOutage), .slow, place: 1, isLong: false)
     return offers
-  }
-
-  /// True if work goes the opposite way, other than the work that this message answers. A cut of one way lets that
-  /// work through, such as the undo of a call whose reply is lost, and a crash would also stop a third party's work.
-  private func hasOtherWork(against link: FaultWalk.Link, than message: MessageKind) -> Bool {
-    usesOfLink[[end(link.to).place, end(link.from).place], default: 0] > (message.carriesWork ? 0 : 1)
   }
 
   /// True if idempotency keys or records can expire while the channel's broker is down, rather than just be delayed.

@@ -50,8 +50,6 @@ package final class FaultMenu: Sendable {
   let toleratesByFault: Bool
   /// Indexed by node: whose own faults are tried. Clients are outside, and a managed node is its provider's affair.
   let isWorker: [Bool]
-  /// By sender and receiver: how many steps and triggers send work that way. For look-up only.
-  let usesOfLink: [[Edge.End]: Int]
   private let hasPlatform: Bool
   /// Indexed by step: how many points of its node stand before its own.
   private let pointsBefore: [Int]
@@ -76,12 +74,6 @@ package final class FaultMenu: Sendable {
       graph[node].kind != .client && !graph[node].handlers.isEmpty && !deployment.isTableJob(node)
         && !graph[node].isManaged
     }
-    let routes = SignalRoutes(graph)
-    let sends: [[Edge.End]] = graph.steps.compactMap { graph.edge(of: $0, routes) }.map { [$0.from, $0.to] }
-    let triggers: [[Edge.End]] = graph.handlers.flatMap { handler in
-      handler.channels.map { [.channel($0), .node(handler.node)] }
-    }
-    usesOfLink = Dictionary((sends + triggers).map { ($0, 1) }, uniquingKeysWith: +)
     var seen = Array(repeating: 0, count: graph.nodes.count)
     pointsBefore = graph.steps.map { step in
       let node = graph[step.handler].node.index

@@ -58,6 +58,40 @@ import Testing
     #expect(try design.repeated(violation).violated == ["never ticket"])
   }
 
+  @Test func `a partition loses a reply and the next call of the same step`() throws {
+    let design = try ResultDesign(
+      """
+      rows:
+        order: {by: id, states: [new, taken], initial: new}
+        misses: {by: id, states: [none, one], initial: none}
+        seat: {by: id, states: [free, booked, cancelled], initial: free}
+      nodes:
+        web: {kind: client, do: [{call: shop, timeout: 1m}]}
+        shop:
+          do:
+            - {write: order, from: [new], to: taken, else: [{stop: repeat}]}
+            - loop: 2
+              choose:
+                done: []
+                more:
+                  - call: seats.next
+                    on_error:
+                      - {call: desk.probe, timeout: 10s}
+                      - {write: misses, from: [none], to: one, else: [{call: desk.issue, timeout: 10s}]}
+        desk: {handlers: {probe: [{call: seats.ping}], issue: [{call: seats.issue}]}}
+        seats:
+          concurrency: 8
+          handlers:
+            ping: [{read: health}]
+            next: [{write: seat, from: [free], to: booked, else: [{write: seat, to: cancelled}]}]
+            issue: [{write: seat, from: [booked], to: cancelled, else: [{stop: none}]}, {effect: ticket}]
+      expect: {never: [ticket], once: [], all_or_none: []}
+      """)
+    let violation = try #require(design.check().search?.violations.first { $0.code == .state })
+    #expect(violation.faults.map(\.keyword?.rawValue) == ["partition"])
+    #expect(try design.repeated(violation).violated == ["never ticket"])
+  }
+
   @Test(arguments: [("rides_out: 5m,", Verdict.fail), ("rides_out: {api: 100ms},", .fail), ("", .pass)])
   func `a managed node crashes only if rides_out covers it`(entry: String, verdict: Verdict) throws {
     let design = try ResultDesign(

@@ -1,12 +1,13 @@
-import LabEngine
 import LabGraph
 import LabTesting
 import Primitives
 import ProgressGraph
+import Results
 import Screen
 import Stepping
 import Testing
 
+@testable import LabEngine
 @testable import LabUI
 
 @Suite struct ViewTests {
@@ -72,6 +73,36 @@ import Testing
   @Test func aRunFailsFromItsViolationOn() throws {
     #expect(try !Checkout.state(step: 29, width: 120).drawn().lines()[0].contains("this run fails"))
     #expect(try Checkout.state(step: 30, width: 120).drawn().lines()[0].contains("this run fails"))
+  }
+
+  @Test(arguments: [40, 60, 80, 160])
+  func `the pass of a design never stands alone over a run that fails`(width: Int) throws {
+    var report = GraphReport(file: "checkout.yaml", name: "checkout")
+    report.search = SearchReport(faults: 1, runs: 212, states: 9310, isComplete: true)
+    func title(at step: Int) throws -> String {
+      var state = try Checkout.state(step: step, width: width)
+      _ = update(&state, .listed(report))
+      return state.drawn().lines()[0]
+    }
+    #expect(try title(at: 29).contains("PASS") && !title(at: 29).contains("fails"))
+    #expect(try title(at: 30).contains(width < 60 ? "this run fails" : "PASS, but this run fails"))
+  }
+
+  @Test func `a link that is cut both ways is one active fault`() throws {
+    var state = try Checkout.state(step: 14, width: 160)
+    let crash = try #require(state.moment.activeFaults.first)
+    state.moment.activeFaults += [("web", "shop"), ("shop", "web"), ("shop", "pay")].map {
+      ActiveFault(machine: crash.machine, condition: .cutOff(from: $1), scope: .link($0, $1), endsIn: nil)
+    }
+    #expect(state.drawn().lines()[0].contains("active faults: 3"))
+  }
+
+  @Test func `a fix that leaves a consequence or a finding is partial`() {
+    let whole = Advice([Advice.Remedy(purpose: "retry", edit: "retry: 2", subject: "pay")])
+    var (withConsequence, withFinding) = (whole, whole)
+    withConsequence.remainingConsequences = [FailureID(.dup, "reserved")]
+    withFinding.remainingFindings = ["HW101"]
+    #expect([whole, withConsequence, withFinding].map(\.fixName) == ["Fix", "Partial fix", "Partial fix"])
   }
 
   /// Method: what changed in a step is shown with the value before.

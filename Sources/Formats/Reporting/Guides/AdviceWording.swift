@@ -22,7 +22,7 @@ extension Advice {
   }
 
   /// What the edits do not end, as sentences without full stops.
-  var shortfalls: [String] {
+  package var shortfalls: [String] {
     (remaining.isEmpty ? [] : ["That leaves \(enumerated(remaining.map(\.words), limit: 4))\(reason)"])
       + remainingConsequences.map { "\($0.words) can still happen" }
       + remainingFindings.map { "The rule \($0) still objects" }

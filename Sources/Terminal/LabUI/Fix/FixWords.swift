@@ -6,9 +6,11 @@ import Text
 
 /// How a story names its fix.
 extension Advice {
+  var fixName: String { shortfalls.isEmpty ? "Fix" : "Partial fix" }
+
   /// The longest first.
   func descriptions(of edit: DesignEdit) -> [String] {
-    let name = (remaining.isEmpty ? "Fix" : "Partial fix") + (edit.patch.hunks.first.map { ", line \($0.line)" } ?? "")
+    let name = fixName + (edit.patch.hunks.first.map { ", line \($0.line)" } ?? "")
     let withEdits = [changes()] + notes.priceSentences + notes.assumptionSentences
     // With little room, a price matters more than the edit, which the next screen shows.
     let priced = notes.priceSentences.isEmpty ? [] : [[names] + notes.sentences, [names] + notes.priceSentences]

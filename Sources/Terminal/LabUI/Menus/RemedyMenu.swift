@@ -19,10 +19,8 @@ extension AppState {
     let file = edit.patch.file.split(separator: "/").last ?? ""
     // A long name would push the keys out of a narrow dock.
     let place = width < 100 && file.count > 10 ? "line \(line)" : "\(file):\(line)"
-    let name = advice.remaining.isEmpty ? "Fix" : "Partial fix"
     let hints = width < 80 ? "" : "   Enter try it   a \(isEditable ? "write" : "show") it"
-    var item = item(
-      running: edit, label: "\(name)  \(place)  \(edit.brief)")
+    var item = item(running: edit, label: "\(advice.fixName)  \(place)  \(edit.brief)")
     (item.label, item.style) = (item.label + hints, Style(.good, bold: true))
     return [item]
   }

@@ -44,16 +44,23 @@ struct TitleLine {
       parts.insert((3, StyledLine("run \(run)")), at: parts.count - 1)
     }
     let isBroken = state.moment.properties.contains { $0.verdict == .violated }
+    var verdicts = state.verdictLines
     if isBroken, !views.isEmpty, !state.focus.isAboutProblems {
-      parts.insert((6, StyledLine("this run fails", Style(.bad, bold: true))), at: parts.count - 1)
+      let failure = StyledLine("this run fails", Style(.bad, bold: true))
+      if state.problems.tally?.verdict == .pass {
+        // A narrow title must not keep the PASS of the design and drop the failure of the run.
+        for form in verdicts.indices { verdicts[form].append(", but \(failure.text)", Style(.bad, bold: true)) }
+        verdicts.append(failure)
+      } else {
+        parts.insert((6, failure), at: parts.count - 1)
+      }
     }
     if state.seed != 1 { parts.append((3, StyledLine("seed \(state.seed)", Style(.muted)))) }
-    if !state.moment.activeFaults.isEmpty {
-      parts.append((6, StyledLine("active faults: \(state.moment.activeFaults.count)", Style(.warning, bold: true))))
-    }
+    let faults = Self.count(state.moment.activeFaults)
+    if faults > 0 { parts.append((6, StyledLine("active faults: \(faults)", Style(.warning, bold: true)))) }
     self.parts = parts + (state.playback.isPlaying ? [(7, StyledLine(state.speedText, Style(.muted)))] : [])
     let invariant = isBroken ? ["INVARIANT BROKEN", "BROKEN"].map { StyledLine($0, Style(.bad, bold: true)) } : []
-    verdicts = views.isEmpty ? invariant : state.verdictLines
+    self.verdicts = views.isEmpty ? invariant : verdicts
     let isAtTip = state.split?.isOver ?? (state.moment.step == history.tip)
     let bound = StyledLine(state.width < 80 ? "cut" : "cut at a limit", Style(.warning, bold: true))
     let modes = [
@@ -64,6 +71,12 @@ struct TitleLine {
     status =
       (state.whatIf.hasEdits ? [edits] : []) + (history.isCut ? [bound] : [])
       + modes.compactMap(\.self).map { StyledLine($0, Style(.accent, bold: true)) }
+  }
+
+  /// A link that is cut both ways is one fault, though each way is listed.
+  private static func count(_ faults: [ActiveFault]) -> Int {
+    let links = faults.compactMap { if case .link(let from, let to) = $0.scope { Set([from, to]) } else { nil } }
+    return faults.count - links.count + Set(links).count
   }
 
   /// The names of the views at the right end, after the key that switches between them. They appear once the user has

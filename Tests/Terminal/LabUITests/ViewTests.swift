@@ -79,13 +79,16 @@ import Testing
   func `the pass of a design never stands alone over a run that fails`(width: Int) throws {
     var report = GraphReport(file: "checkout.yaml", name: "checkout")
     report.search = SearchReport(faults: 1, runs: 212, states: 9310, isComplete: true)
-    func title(at step: Int) throws -> String {
+    func title(at step: Int, isFileChanged: Bool = false) throws -> String {
       var state = try Checkout.state(step: step, width: width)
       _ = update(&state, .listed(report))
+      state.isFileChanged = isFileChanged
       return state.drawn().lines()[0]
     }
     #expect(try title(at: 29).contains("PASS") && !title(at: 29).contains("fails"))
     #expect(try title(at: 30).contains(width < 60 ? "this run fails" : "PASS, but this run fails"))
+    #expect(try title(at: 30, isFileChanged: true).contains("file changed"))
+    #expect(try !title(at: 30, isFileChanged: true).contains("but"))
   }
 
   @Test func `a link that is cut both ways is one active fault`() throws {

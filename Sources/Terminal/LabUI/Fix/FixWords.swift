@@ -6,6 +6,7 @@ import Text
 
 /// How a story names its fix.
 extension Advice {
+  /// Stricter than `isComplete`: whoever accepts the edit should know that any part of the entry stays.
   var fixName: String { shortfalls.isEmpty ? "Fix" : "Partial fix" }
 
   /// The longest first.

@@ -47,7 +47,7 @@ struct TitleLine {
     var verdicts = state.verdictLines
     if isBroken, !views.isEmpty, !state.focus.isAboutProblems {
       let failure = StyledLine("this run fails", Style(.bad, bold: true))
-      if state.problems.tally?.verdict == .pass {
+      if state.fileTally?.verdict == .pass {
         // A narrow title must not keep the PASS of the design and drop the failure of the run.
         for form in verdicts.indices { verdicts[form].append(", but \(failure.text)", Style(.bad, bold: true)) }
         verdicts.append(failure)

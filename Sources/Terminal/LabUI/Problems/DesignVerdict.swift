@@ -4,11 +4,14 @@ import Text
 
 /// The verdict in the title. It is that of `headway check` on the file, or none.
 extension AppState {
+  /// The result of the check of the file, without pending edits; nil if there is none, or the file has changed since.
+  var fileTally: ProblemTally? { isFileChanged ? nil : whatIf.hasEdits ? whatIf.stages[0].problems : problems.tally }
+
   /// The longest form first. What an edit would make of the design follows in lower case, so that it is never taken for
   /// the verdict of the file.
   var verdictLines: [StyledLine] {
     guard !isFileChanged else { return [StyledLine("file changed", Style(.warning))] }
-    guard let own = whatIf.hasEdits ? whatIf.stages[0].problems : problems.tally else {
+    guard let own = fileTally else {
       let isChecking = problems.status != .notStarted && problems.status != .stopped
       return isChecking || lesson == nil ? [StyledLine(isChecking ? "checking" : "not checked", Style(.muted))] : []
     }

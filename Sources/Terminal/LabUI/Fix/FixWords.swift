@@ -6,7 +6,7 @@ import Text
 
 /// How a story names its fix.
 extension Advice {
-  /// Stricter than `isComplete`: whoever accepts the edit should know that any part of the entry stays.
+  /// Stricter than `isComplete`: a remaining consequence also makes the fix partial, since the user will still see it.
   var fixName: String { shortfalls.isEmpty ? "Fix" : "Partial fix" }
 
   /// The longest first.

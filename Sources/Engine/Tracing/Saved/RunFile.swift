@@ -11,7 +11,7 @@ public struct RunFile: Equatable, Sendable {
   /// The version of the layout; readers refuse every other.
   public static let formatVersion = 1
   /// The version of the engine that writes run files; a run of another version may diverge, and replay says where.
-  public static let engineVersion = "0.6.0"
+  public static let engineVersion = "0.7.0"
 
   public var engine: String
   /// For messages; replay never opens it.

@@ -13,7 +13,7 @@ import Tracing
 ///
 /// Method: each is opened in a copy, by the command that a person would type.
 @Suite struct StoredFileTests {
-  private static let releases = ["0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0"]
+  private static let releases = ["0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0"]
 
   @Test func everyReleaseHasItsFiles() throws {
     let names = { try FileManager.default.contentsOfDirectory(atPath: Program.root + $0).sorted() }
@@ -85,6 +85,10 @@ import Tracing
         ("0.5.0", "config show", 0, "focus_story = [\"Z\"]"),
         ("0.5.0", "learn charge-twice --plain", 0, "on drop"),
         ("0.5.0", "learn take-the-log-apart --plain", 0, "Step 3 of 6 Way C"),
+        ("0.6.0", "config show", 0, "decide = [\"F5\"]"),
+        ("0.6.0", "config show", 0, "replicas_view = [\"F8\"]"),
+        ("0.6.0", "learn ask-first --plain", 0, "Step 2 of"),
+        ("0.6.0", "learn join-in-time --plain", 0, "Step 3 of"),
       ], small: 1))
   func aCommandOpensWhatOneReleaseHas(release: String, command: String, status: Int, expected: String) throws {
     try StoredFiles(release).expect(command, status, expected)
@@ -159,6 +163,10 @@ import Tracing
         ("0.5.0", "state/headway/sessions/claim-9aff2e763e6c13e4.json"),
         ("0.5.0", "state/headway/sessions/names-f881c29a4eab927a.json"),
         ("0.5.0", "state/headway/sessions/orders-354e3490b404b457.json"),
+        ("0.6.0", "state/headway/sessions/agent-2e69b52d957fd4f1.json"),
+        ("0.6.0", "state/headway/sessions/count-529a426579faa0f0.json"),
+        ("0.6.0", "state/headway/sessions/late-978bcb474f3aaf7b.json"),
+        ("0.6.0", "state/headway/sessions/trip-578282e16c3bcbc6.json"),
       ], small: 1))
   func aSessionPassesFromVersionToVersion(release: String, path: String) throws {
     let stored = try StoredFiles(release)
@@ -273,6 +281,11 @@ import Tracing
     #expect(result.status == 0 && result.messages.contains("1 step works"), "\(result.messages)")
   }
 
+  @Test func aLessonThatPlaysThePersonStillWorks() throws {
+    let result = try StoredFiles("0.6.0").run("learn --check twin/pay-once")
+    #expect(result.status == 0 && result.messages.contains("2 steps work"), "\(result.messages)")
+  }
+
   @Test func theCourseListsTheStoredScores() throws {
     let output = try StoredFiles("0.5.0").run("learn --list --format json").output
     let lessons = try JSONReport(output).root["lessons"] as? [[String: Any]] ?? []
@@ -375,7 +388,7 @@ import Tracing
         ("0.4.0", "job.yaml", "crash-worker"), ("0.4.0", "doors.yaml", "hold-shop"),
         ("0.4.0", "infra/template.yaml", "crash-Labeller"),
         ("0.5.0", "claim.yaml", "crash-worker"), ("0.5.0", "names.yaml", "crash-pay"),
-        ("0.5.0", "orders.yaml", "poison-pay"),
+        ("0.5.0", "orders.yaml", "poison-pay"), ("0.6.0", "agent.yaml", "done"),
       ], small: 1), ["", "# A comment.\n"])
   func aDesignFindsItsSession(_ row: (release: String, design: String, branch: String), comment: String) throws {
     let stored = try StoredFiles(row.release)

@@ -2,7 +2,8 @@ import Foundation
 import LabTesting
 import Testing
 
-/// The runs and designs of 0.4.0 (rows, several entry points) and 0.5.0 (results, the recovery) keep their meaning.
+/// The runs and designs of 0.4.0 (rows, several entry points), 0.5.0 (results, the recovery) and 0.6.0 (answers, items,
+/// late requests) keep their meaning.
 ///
 /// Method: a run is opened as it is, and with its hashes spoilt, which forces the fallback. Faults, anomalies, states
 /// of rows and results must be those that its release reported. Hashes, step numbers and wording may change.
@@ -17,7 +18,9 @@ import Testing
     var results: [String] = []
   }
 
-  private static let meanings: [String: [String: Meaning]] = ["0.4.0": withRows, "0.5.0": withResults]
+  private static let meanings: [String: [String: Meaning]] = [
+    "0.4.0": withRows, "0.5.0": withResults, "0.6.0": withAnswers,
+  ]
   private static let withRows: [String: Meaning] = [
     "by-hand": Meaning(faults: ["{crash: worker, after: archive, restart: 1s}"], anomalies: ["DUP archive"]),
     "claim": Meaning(
@@ -51,12 +54,32 @@ import Testing
       faults: ["{down: pay, at: 0s, for: 1m}"], anomalies: ["PARKED orders"], results: ["1 parked ok"]),
     "under": Meaning(faults: ["{poison: mailer/mail}"], anomalies: ["LOST reminders"], results: ["1 lost ok"]),
   ]
-  private static let runs: [(release: String, name: String)] = {
-    var all: [(release: String, name: String)] = []
-    for name in withRows.keys.sorted() { all.append((release: "0.4.0", name: name)) }
-    for name in withResults.keys.sorted() { all.append((release: "0.5.0", name: name)) }
-    return all
-  }()
+  private static let withAnswers: [String: Meaning] = [
+    "abandoned": Meaning(faults: ["{crash: flow, at: 2s}"], anomalies: ["STUCK flow"], results: ["1 waiting ok"]),
+    "approved-crash": Meaning(faults: ["{crash: bot, during: refund}"], anomalies: [], results: ["1 done ok"]),
+    "by-hand": Meaning(faults: [], anomalies: [], results: ["1 done ok"]),
+    "deadline": Meaning(faults: ["{down: bank, at: 0s, for: 1m}"], anomalies: [], results: ["1 done ok"]),
+    "declined": Meaning(faults: [], anomalies: [], results: ["1 done ok"]),
+    "fitted": Meaning(
+      faults: ["{crash: hook, after: seen-2, restart: 1s}"], anomalies: ["DUP licence"], results: ["1 done ok"]),
+    "items": Meaning(faults: [], anomalies: ["LOST charge"], results: ["1 partial ok"]),
+    "late-answer": Meaning(faults: [], anomalies: [], results: ["1 done ok"]),
+    "late-request": Meaning(
+      faults: ["{hold: buyer, before: shop, for: forever}", "{hold: expiry, before: order-2, until: shop/order}"],
+      anomalies: ["STALE order", "STATE order=expired, parcel"], results: ["1 done ok"]),
+    "memory": Meaning(faults: ["{crash: hook, after: work}"], anomalies: ["DUP licence"], results: ["1 done ok"]),
+    "refused": Meaning(faults: [], anomalies: [], results: ["1 done ok", "1 refused error"]),
+    "replaced": Meaning(faults: [], anomalies: [], results: ["1 done ok", "1 refused error"]),
+    "requeued": Meaning(faults: ["{deploy: worker, at: 15s, grace: 1s}"], anomalies: [], results: ["1 done ok"]),
+    "skip-rest": Meaning(faults: ["{poison: mailer/mail}"], anomalies: ["LOST orders"], results: ["2 lost ok"]),
+    "unlucky": Meaning(
+      faults: ["{down: bot, at: 9ms, jitter: unlucky, for: 650ms}"], anomalies: [], results: ["1 refused error"]),
+    "uuid": Meaning(
+      faults: ["{crash: shop, after: charge, restart: 1s}"], anomalies: ["DUP charge"], results: ["1 done ok"]),
+  ]
+  private static let runs: [(release: String, name: String)] = meanings.sorted { $0.key < $1.key }.flatMap { release in
+    release.value.keys.sorted().map { (release: release.key, name: $0) }
+  }
 
   /// The runs in the `headway-regressions` beside each design, and the code that each was saved for.
   private static let regressions: [(release: String, design: String, runs: [String], codes: [String])] = [
@@ -72,6 +95,15 @@ import Testing
     ("0.5.0", "feed.yaml", ["headway-regressions/feed-LOST-prices.json"], ["LOST"]),
     ("0.5.0", "impatient.yaml", ["headway-regressions/impatient-PARKED-worker.json"], ["PARKED"]),
     ("0.5.0", "seats.yaml", ["headway-regressions/seats-STATE-seats--1.json"], ["STATE"]),
+    ("0.6.0", "abandon.yaml", ["headway-regressions/abandon-STUCK-flow.json"], ["STUCK"]),
+    ("0.6.0", "count.yaml", ["headway-regressions/count-STUCK-total-2.json"], ["STUCK"]),
+    ("0.6.0", "items.yaml", ["headway-regressions/items-LOST-charge.json"], ["LOST"]),
+    (
+      "0.6.0", "late.yaml",
+      ["headway-regressions/late-STALE-order.json", "headway-regressions/late-STATE-order-expired--parcel.json"],
+      ["STALE", "STATE"]
+    ),
+    ("0.6.0", "poll.yaml", ["headway-regressions/poll-LOST-orders.json"], ["LOST"]),
   ]
 
   /// - Parameter source: a path or a token.
@@ -81,11 +113,11 @@ import Testing
     let scenarios = try JSONReport(result.output).list("scenarios")
     let run = try #require(scenarios.first)
     let (unstruck, failed) = (run["unstruck"] as? [Any], run["failed"] as? Int)
-    #expect(unstruck?.count == 0 && failed == 0)
+    let requests = run["results"] as? [[String: Any]] ?? []
+    #expect(unstruck?.count == 0 && failed == requests.count { $0["result"] as? String == "refused" })
     let anomalies = run["anomalies"] as? [[String: Any]] ?? []
     let faults = run["faults"] as? [String] ?? []
     if stored.release != "0.4.0" {
-      let requests = run["results"] as? [[String: Any]] ?? []
       let results: [String] = requests.map { "\($0["count"] as? Int ?? 0) " + words(["result", "told"], of: $0) }
       let found: [String] = anomalies.map { words(["code", "subject", "recovery"], of: $0) }
       return Meaning(faults: faults, anomalies: Set(found).sorted(), results: results.sorted())
@@ -117,6 +149,7 @@ import Testing
       [
         ("0.4.0", "starts"), ("0.4.0", "sweep"), ("0.4.0", "template"),
         ("0.5.0", "long"), ("0.5.0", "quoted"), ("0.5.0", "recovery"), ("0.5.0", "redrive"),
+        ("0.6.0", "late-answer"), ("0.6.0", "late-request"),
       ], small: 2))
   func aTokenKeepsItsMeaning(release: String, name: String) throws {
     let stored = try StoredFiles(release)
@@ -212,6 +245,54 @@ import Testing
     let designs = "claim.yaml impatient.yaml seats.yaml feed.yaml"
     let found = try check("\(designs) --baseline baseline.json", in: StoredFiles("0.5.0"))
     #expect(found.status == 0)
+  }
+
+  @Test(
+    arguments: Sweep.table(
+      [
+        ("abandon.yaml", 1, "once report broken"), ("agent.yaml", 0, "implies if refund then approved always held"),
+        ("bank.yaml", 0, "bank-is-down passed"), ("cache.yaml", 1, "once licence by event_id broken"),
+        ("chat.yaml", 0, "twice passed"), ("count.yaml", 1, "ends total broken"),
+        ("defaults.yaml", 0, "once report held"), ("items.yaml", 1, "once charge by part_id broken"),
+        ("late.yaml", 1, "implies if order=expired not parcel broken"), ("poll.yaml", 1, "once mail broken"),
+        ("trip.yaml", 0, "once room held"), ("uuid.yaml", 1, "never wipe broken"),
+      ], small: 2))
+  func aDesignWithAnswersKeepsItsVerdict(design: String, status: Int, state: String) throws {
+    let found = try check(design, in: StoredFiles("0.6.0"))
+    #expect(found.status == status && found.states.contains(state))
+  }
+
+  @Test(
+    arguments: Sweep.table(
+      [
+        "mail.yaml late.yaml abandon.yaml items.yaml uuid.yaml --baseline baseline.json",
+        "store.yaml --depth faults --baseline baseline-depth.json",
+        "defaults.yaml --fail-on warning --baseline baseline-warning.json",
+      ], small: 1))
+  func aBaselineStillAcceptsItsWays(arguments: String) throws {
+    #expect(try check(arguments, in: StoredFiles("0.6.0")).status == 0)
+  }
+
+  @Test(
+    arguments: Sweep.table(
+      [
+        ("mail.yaml", "when: paid, ", ""),
+        ("mail.yaml", "effect: mail}]}", "effect: mail}, {call: audit}]}\n  audit: {do: [{compute: entry}]}"),
+        ("uuid.yaml", "  shop:", "  kiosk: {kind: client, do: [{call: shop, retry: 2}]}\n  shop:"),
+      ], small: 1))
+  func aBaselineStillRejectsANewWay(design: String, old: String, new: String) throws {
+    let stored = try StoredFiles("0.6.0")
+    try stored.write(design, stored.text(design).replacing(old, with: new))
+    #expect(try check("\(design) --baseline baseline.json", in: stored).status == 1)
+  }
+
+  @Test func theSettingsOfAProjectStillApply() throws {
+    let stored = try StoredFiles("0.6.0")
+    func check(_ design: String) throws -> Program {
+      try Program.run(["check", design, "--format", "json"], in: stored.root.appendingPathComponent("proj"))
+    }
+    #expect(try JSONReport(check("late.yaml").output).search()?["depth"] as? String == "faults")
+    #expect(try check("defaults.yaml").status == 1)
   }
 
   @Test(arguments: ["0.4.0", "0.5.0"]) func aNewProjectStillPasses(release: String) throws {

@@ -141,6 +141,13 @@ ENDINGS = [
     "compare busy.yaml --edge 'shop -> pay' --logs ideal",
     "compare busy.yaml --edge 'shop -> absent'",
     "coupling sound.yaml --budget 1h",
+    "check agent.yaml --logs ideal",
+    "check late.yaml",
+    "check items.yaml --depth faults",
+    "check defaults.yaml",
+    "check defaults.yaml --rule HW115=error",
+    "check uuid.yaml --write-baseline uuid.json",
+    "explain outbox --example outbox.yaml",
 ]
 
 # Values that are read only together with the design.

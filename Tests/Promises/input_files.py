@@ -45,6 +45,7 @@ MOVES = [
     "bench",
     "answer yes",
     "apply",
+    "decide yes",
     *(f"show {view}" for view in VIEWS),
 ]
 GOALS = [
@@ -75,6 +76,7 @@ GOALS = [
     "bench(pass)",
     "lost",
     "chain",
+    "decided(yes)",
     "not (ended)",
     *(f"step {operator} tip" for operator in "= != < <= > >= + - and or".split()),
 ]
@@ -224,6 +226,10 @@ def settings(program):
         grades = {finding["severity"] for finding in findings if finding["rule"] in ("HW201", "HW103")}
         if (grades or {"off"}) == {grade}:
             yield f'setting [rules] CODE = "{grade}"'
+    for depth in "faults", "full":
+        program.write("headway.toml", f'depth = "{depth}"')
+        if program.json("check late.yaml --format json")["graphs"][0]["search"]["depth"] == depth:
+            yield f'setting depth = "{depth}"'
     # In this design, HW201 is an error and HW103 a warning.
     program.write("headway.toml", '[rules]\nHW201 = "errors-only"\nHW103 = "errors-only"')
     findings = program.json("lint shop.yaml --format json")["graphs"][0]["findings"]

@@ -11,7 +11,7 @@ BROKEN_RAFT = "log raft --elections 2 --unsynced-crashes 1 --weaken persist_vote
 # Their values are words that scripts compare, so they are promised as well.
 WORDS = {"schema", "command", "verdict", "severity", "level", "logs", "checks", "mode", "weight", "foundBy"}
 WORDS |= {"result", "overload", "measure", "topic", "formats", "soundness"}
-WORDS |= {"told", "check", "question", "counts"}
+WORDS |= {"told", "check", "question", "counts", "stoppedBy", "roundsLeft", "afterRecovery"}
 # Keys that hold such a word in one place, and a number or free text in another.
 IS_WORD = {
     "json report $.graphs[].problems[].cause": True,
@@ -24,7 +24,7 @@ IS_WORD = {
     "json report $.graphs[].search.violations[].recovery": True,
 }
 # These are lines for the shell.
-SHELL_LINES = tuple(f".{name}[].command" for name in ("excused", "limits", "limitsMidRequest", "incidents"))
+SHELL_LINES = tuple(f".{name}[].command" for name in ("excused", "limits", "limitsMidRequest", "incidents", "problems"))
 TYPES = {dict: "object", list: "list", str: "string", bool: "boolean", int: "number", float: "number"}
 
 
@@ -188,6 +188,24 @@ def results(program):
     yield from printed(program, "diff", "diff accepted.yaml hasty.yaml")
 
 
+def workflows(program):
+    designs = "agent.yaml defaults.yaml items.yaml late.yaml uuid.yaml"
+    yield from printed(program, "report", f"check {designs} --logs ideal -v --save found")
+    yield from written(program, "saved-run", "found/*.json")
+    yield from printed(program, "report", "check store.yaml --logs ideal --depth faults")
+    yield from printed(program, "graph", *(f"export {design}" for design in designs.split()), option="--to json")
+    yield from printed(program, "coupling", "coupling uuid.yaml --logs ideal")
+
+
+def ways(program):
+    program.run("check mail.yaml uuid.yaml --logs ideal --write-baseline ways.json")
+    yield from written(program, "baseline", "ways.json")
+    program.write("always.yaml", (program.folder / "mail.yaml").read_text(encoding="utf-8").replace("when: paid, ", ""))
+    yield from printed(program, "diff", "diff mail.yaml always.yaml")
+    (program.folder / "always.yaml").replace(program.folder / "mail.yaml")
+    yield from printed(program, "report", "check mail.yaml --logs ideal --baseline ways.json")
+
+
 def edges(program):
     lines = "compare busy.yaml --edge 'shop -> pay'", "compare parked.yaml --edge 'web -> worker'"
     yield from printed(program, "edge", *lines, option="--logs ideal --format json")
@@ -236,4 +254,4 @@ def logs(program):
 
 
 PROBES = [reports, analyses, remedies, load, large_designs, recordings, exports, races, rows, spans, logs]
-PROBES += [results, edges, scores]
+PROBES += [results, edges, scores, workflows, ways]

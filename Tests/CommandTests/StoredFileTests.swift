@@ -46,7 +46,8 @@ import Tracing
         ("0.1.0", "check proj --faults 0 -v", 1, "scenario shop-dies shows DUP"),
         // Corrected defaults: its `kafka` has one partition and `min_isr: 1` now.
         ("0.2.0", "replay run-under-load.json --quiet", 0, "The same outcome by different steps"),
-        ("0.2.0", "check real.yaml --baseline baseline-check.json", 0, "6 in the baseline"),
+        // Its six entries, and HW115, which is newer.
+        ("0.2.0", "check real.yaml --baseline baseline-check.json", 0, "7 in the baseline or due to the upgrade"),
         // These warnings have no subject, so the baseline matches on their messages.
         ("0.2.0", "check warnings.yaml --faults 0 --fail-on warning --baseline baseline-warnings.json", 0, "14 known"),
         ("0.2.0", "replay run-from-lab.json", 0, "The same run"),

@@ -42,6 +42,8 @@ public struct NamedFault: Hashable, Codable, Sendable {
   }
 
   public var isHold: Bool { site == nil }
+  /// True for a hold that makes a request late.
+  package var isLateRequest: Bool { isHold && entries.contains { $0.key == "for" } }
   public var isPoison: Bool { site?.isPoison == true }
   /// The nodes, channels and steps that it names, its target first.
   public var names: [String] { site?.names ?? [] }

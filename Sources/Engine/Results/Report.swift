@@ -146,6 +146,8 @@ public struct GraphReport: Equatable, Codable, Sendable {
   public var imported: ImportSummary?
   /// True if a part that was not read, or a value that is not deployed, fails the check.
   public var isStrict: Bool?
+  /// Identifies the design for a baseline; nil if none is in use.
+  public var digest: String?
   /// A change after which the check passes; nil where nobody has looked for one, or none was found soon.
   public var fix: FilePatch?
   /// At most one, on the heap to keep this value small. Optional, because stored parts of a check do not have it.

@@ -34,9 +34,10 @@ struct BaselineArguments: ParsableArguments {
   /// - Parameters:
   ///   - paths: of the designs; what lies outside the current folder has no name that holds in every checkout.
   ///   - rules: what is switched off nobody looks for.
+  ///   - options: nil if they do not decide alone what the command finds.
   ///   - files: what the command reads and writes beside them.
   func open(
-    for paths: [String], _ rules: RuleOptions, sparing files: inout TakenFiles
+    for paths: [String], _ rules: RuleOptions, options: Baseline.Options? = nil, sparing files: inout TakenFiles
   ) throws -> BaselineDesk {
     if isInUse, let foreign = paths.first(where: { !Self.isNamed($0) }) {
       throw CommandFailure.cannot(
@@ -45,8 +46,10 @@ struct BaselineArguments: ParsableArguments {
     var known = try known()
     known?.leaveOut { rules.isOff($0) }
     known?.excuseAbsence { rules.omitsWarnings(of: $0) }
+    known?.usedWith = options
     guard let path = writeBaseline else { return BaselineDesk(known: known) }
-    return BaselineDesk(known: known, target: (try files.open(path, for: "--write-baseline"), GraphPaths.shown(path)))
+    let file = try files.open(path, for: "--write-baseline")
+    return BaselineDesk(target: (file, GraphPaths.shown(path)), options: options)
   }
 
   private static func isNamed(_ path: String) -> Bool { path == "." || GraphPaths.below(path) != nil }
@@ -71,6 +74,8 @@ struct BaselineDesk {
   var known: Baseline?
   /// Where a new one goes, and its name as it is to be printed.
   var target: (file: OutputFile, name: String)?
+  /// What a new one records of the command.
+  var options: Baseline.Options?
 
   /// - Returns: why no baseline was written where one was to be: the report comes first.
   func settle(_ report: inout Report) -> CommandFailure? {
@@ -83,7 +88,7 @@ struct BaselineDesk {
       let hint = report.graphs.contains { $0.search?.rounds.stop == .size } ? "; use `--depth faults`" : ""
       return .cannot("'\(target.name)' was not written: not every design was checked completely\(hint)")
     }
-    let baseline = Baseline(of: report, file: target.name)
+    let baseline = Baseline(of: report, file: target.name, options: options)
     do {
       try target.file.write(baseline.bytes)
     } catch {

@@ -79,7 +79,8 @@ struct CheckCommand: ParsableCommand {
     let designs = found.designs
     var files = TakenFiles(reading: designs.map(\.path) + baseline.inputs)
     let delivery = try Delivery(output, isVerbose: detail.verbose, sparing: &files)
-    let desk = try baseline.open(for: paths, rules.options, sparing: &files)
+    let asked = Baseline.Options(rules: rules.regradings.map(\.text), check: options)
+    let desk = try baseline.open(for: paths, rules.options, options: asked, sparing: &files)
     if exchange(&known, with: desk.known) != desk.known { kept = [:] }
     // Not for `--save`: it may put a new run in the place of an older one.
     for design in designs {

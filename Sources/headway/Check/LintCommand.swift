@@ -1,6 +1,7 @@
 import ArgumentParser
 import Checking
 import LabEngine
+import Reporting
 import Results
 
 /// The static half of `check`: what a design's file alone gives away, in milliseconds.
@@ -45,7 +46,8 @@ struct LintCommand: ParsableCommand {
     let designs = found.designs
     var files = TakenFiles(reading: designs.map(\.path) + baseline.inputs)
     let delivery = try Delivery(output, isVerbose: detail.verbose, sparing: &files)
-    let desk = try baseline.open(for: paths, rules.options, sparing: &files)
+    let asked = Baseline.Options(rules: rules.regradings.map(\.text), check: nil)
+    let desk = try baseline.open(for: paths, rules.options, options: asked, sparing: &files)
     let options = rules.options
     var report = Report(command: .lint, seed: 1, logs: .replicated, failOn: verdict.failOn)
     report.rulesOff = rules.off
@@ -62,6 +64,7 @@ struct LintCommand: ParsableCommand {
         let loaded = GraphInput.load(bytes, file: file, from: path)
         var graph = Lab.lint(loaded, options)
         if !loaded.isImported { graph.untriedDefaults = loaded.untriedDefaults }
+        if baseline.isInUse { graph.digest = loaded.digest(options) }
         report.graphs.append(graph)
       }
     }

@@ -8,6 +8,8 @@ public import Results
 extension Lab {
   /// The code of the finding about an entry of a baseline that nothing fits any more. Never used for anything else.
   public static let staleBaselineCode = "HW906"
+  /// The code of the note about a difference from a baseline that is due to another release.
+  public static let otherReleaseCode = "HW911"
 
   /// What the design rules say about a graph. Nothing runs.
   public static func lint(_ loaded: LoadedGraph, _ options: RuleOptions) -> GraphReport {

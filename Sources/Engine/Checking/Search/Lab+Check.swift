@@ -28,7 +28,7 @@ public struct CheckOptions: Equatable, Sendable {
   public var depth = SearchDepth.full
   /// As `SearchOptions.optionalRuns`; nil for its default.
   package var optionalRuns: Int?
-  /// Whether violations have their `ways`, which baselines and `diff` compare.
+  /// Whether violations have their `ways` and the report its `digest`, which baselines and `diff` compare.
   public var notesWays = false
   /// Whether an anomaly is listed once for each `Ending`.
   package var listsEndings = true
@@ -123,6 +123,7 @@ extension Lab {
     if share.hasRest {
       var tested: Set<String> = []
       report.weakened = deployment.weakenedLogs
+      if options.notesWays { report.digest = loaded.digest(options.rules ?? RuleOptions()) }
       if let rules = options.rules { applyRules(to: loaded, rules, &report) }
       judgeBudgets(of: loaded, options.rules ?? RuleOptions(), into: &report)
       onFindings?.beforeSearch(report)

@@ -37,6 +37,14 @@ public struct Baseline: Equatable, Codable, Sendable {
   var hasMergedLosses = false
   /// Releases before 0.5.0 tried less without faults, so an unchanged design can need fewer faults than they say.
   var hasFewestFaults = true
+  /// The release that wrote it; nil for a list that was never read.
+  var engine: String?
+  /// Also those without an entry. Empty in a list from before 0.7.0.
+  var designs: [Design] = []
+  /// Nil in a list from before 0.7.0, and in one of `observe`.
+  var writtenWith: Options?
+  /// The options of the command that applies it; nil for `observe`.
+  public var usedWith: Options?
 
   init(file: String, entries: [Entry]) {
     self.file = file
@@ -46,8 +54,10 @@ public struct Baseline: Equatable, Codable, Sendable {
   /// Everything that a report holds against its designs and that they do not excuse themselves.
   ///
   /// Not what makes a file unreadable, and no budget: that is a limit of the team's own, which it can move.
-  public init(of report: Report, file: String) {
+  public init(of report: Report, file: String, options: Options? = nil) {
     self.init(file: file, entries: [])
+    writtenWith = options
+    designs = report.graphs.compactMap { graph in graph.digest.map { Design(file: graph.file, digest: $0) } }
     var fingerprints = ProblemFingerprints()
     func list(_ problem: Problem, _ finder: (part: CheckPart, faults: Int), _ search: SearchReport? = nil) {
       let fingerprint = fingerprints.next(of: problem)
@@ -111,11 +121,11 @@ public struct Baseline: Equatable, Codable, Sendable {
     }
     for index in report.graphs.indices {
       let files = report.graphs[index].sourceFiles
+      var dueToRelease: [Problem] = []
       for problem in report.graphs[index].listableProblems {
-        let entry = entry(for: problem, among: files)
-        report.graphs[index].mark(problem, isKnown: entry != nil)
-        if problem.violation != nil { compare(violation: problem.index, with: entry, in: &report.graphs[index]) }
+        dueToRelease += mark(problem, by: entry(for: problem, among: files), in: &report.graphs[index])
       }
+      if isAll { report.graphs[index].diagnostics += dueToRelease.map(note(onNew:)) }
     }
     for problem in report.skippedProblems { report.skipped[problem.index].isKnown = entry(for: problem) != nil }
     // Of two equal entries, as a merge of two lists leaves them, the later one was found.
@@ -123,19 +133,41 @@ public struct Baseline: Equatable, Codable, Sendable {
     if isAll { complain(about: missed.map { entries[$0] }, in: &report) }
   }
 
+  /// - Returns: the problem, if it is known only because it is due to another release.
+  private func mark(_ problem: Problem, by entry: Entry?, in graph: inout GraphReport) -> [Problem] {
+    let isUnchanged = problem.canBeKnown && hasOnlyOtherRelease(graph.finder(of: problem).part, of: graph)
+    guard problem.violation == nil else {
+      return compare(violation: problem.index, with: entry, isUnchanged: isUnchanged, in: &graph) ? [problem] : []
+    }
+    let isNew = entry == nil && problem.canBeKnown && (problem.isOpen || problem.isKnown)
+    let isDueToRelease = isNew && (isUnchanged || problem.diagnostic.map(predates) == true)
+    graph.mark(problem, isKnown: entry != nil || isDueToRelease)
+    return isDueToRelease ? [problem] : []
+  }
+
   /// One entry stands for a violation and its variants, and accepts those of them that have not become worse.
-  private func compare(violation position: Int, with entry: Entry?, in graph: inout GraphReport) {
-    guard let all = graph.search?.violations else { return }
+  ///
+  /// - Returns: true if one of them is known only because it is due to another release.
+  private func compare(violation position: Int, with entry: Entry?, isUnchanged: Bool, in graph: inout GraphReport)
+    -> Bool
+  {
+    guard let search = graph.search else { return false }
+    let all = search.violations
+    var hasNote = false
     for index in all.indices
     where index == position || all[index].isVariant && all[position].isSameFailure(as: all[index]) {
       var violation = all[index]
-      let worse = violation.isDeclared ? nil : entry.flatMap { worsening(of: violation, since: $0) }
-      violation.isKnown = entry != nil && worse == nil
+      let tried = violation.isDeclared || isUnchanged ? nil : triedByItsRelease(violation, in: search)
+      let worse = entry.flatMap { entry in tried.flatMap { worsening(of: $0, since: entry) } }
+      violation.isKnown = entry == nil ? tried == nil && !violation.isDeclared : worse == nil
       violation.worsening = worse?.change
+      let isListed = entry.map { worsening(of: violation, since: $0) == nil } ?? false
+      if violation.isKnown, !violation.isDeclared, !isListed { hasNote = true }
       // The run of a section, or of a part that stands for others, need not show this violation in the whole design.
-      if let worse, graph.search?.sections == nil, violation.alike.isEmpty { violation.show(worse.witness) }
+      if let worse, search.sections == nil, violation.alike.isEmpty { violation.show(worse.witness) }
       graph.search?.violations[index] = violation
     }
+    return hasNote
   }
 
   private func worsening(of violation: ViolationReport, since entry: Entry) -> (change: Worsening, witness: WayWitness)?
@@ -157,6 +189,10 @@ public struct Baseline: Equatable, Codable, Sendable {
     for entry in entries {
       if let place = places[entry.file] {
         guard report.graphs[place].hasLooked(for: entry), entry.mayBeAbsent != true else { continue }
+        if hasOnlyOtherRelease(entry.part, of: report.graphs[place]) {
+          report.graphs[place].diagnostics.append(note(onGone: entry))
+          continue
+        }
         report.graphs[place].findings.append(
           finding(on: entry, "this entry of the baseline is fixed, or has changed: \(entry.code), \(entry.message)"))
       } else if missing.contains(entry.file), !report.graphs.isEmpty {

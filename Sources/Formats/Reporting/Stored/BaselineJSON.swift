@@ -21,6 +21,11 @@ extension Baseline {
         writer.field("fingerprint", entry.fingerprint)
       }
       // Apart from the entries, in which earlier releases refuse unknown fields.
+      if let options = writtenWith {
+        writer.rows("digests", designs.map { [$0.file, $0.digest] })
+        writer.words("rules", options.rules)
+        writer.words("search", options.search)
+      }
       let failures = entries.compactMap { entry in entry.ways.map { (entry: entry, known: $0) } }
       guard !failures.isEmpty else { return }
       writer.list("causes", failures) { writer, failure in
@@ -54,7 +59,12 @@ extension Baseline {
     }
     for index in entries.indices { entries[index].ways = causes[entries[index].fingerprint] }
     var baseline = Baseline(file: file, entries: entries)
+    if fields.optional("digests") != nil {
+      baseline.designs = try fields.list("digests").map(design)
+      baseline.writtenWith = Options(rules: try fields.strings("rules"), search: try fields.strings("search"))
+    }
     let engine = fields.optional("engine")?.text ?? "0.1.0"
+    baseline.engine = engine
     baseline.hasMergedLosses = ["0.1.0", "0.2.0", "0.3.0"].contains(engine)
     baseline.hasFewestFaults = !baseline.hasMergedLosses && engine != "0.4.0"
     return baseline
@@ -71,6 +81,11 @@ extension Baseline {
   private static func window(_ value: Item) throws(JSONError) -> CrashWindow {
     guard let words = value.elements, words.count == 2 else { throw value.expected("a list of a node and a change") }
     return CrashWindow(node: try words[0].string(), change: try words[1].string())
+  }
+
+  private static func design(_ value: Item) throws(JSONError) -> Design {
+    guard let words = value.elements, words.count == 2 else { throw value.expected("a list of a file and a digest") }
+    return Design(file: try words[0].string(), digest: try words[1].string())
   }
 
   private static func entry(_ value: Item, _ lines: [ArraySlice<UInt8>]) throws(JSONError) -> Entry {

@@ -1,3 +1,5 @@
+import Checking
+import LabEngine
 import Primitives
 import ProgressGraph
 import Results
@@ -25,7 +27,8 @@ struct CheckRows {
     text.row("WEAKENED", parts { $0.weakened.map(\.clippedWords) }, .bad)
     text.row("broken", parts(broken), .bad)
     if explainsExpectations { text.row("implied", parts { $0.expectations.originWords }, .muted) }
-    let permitted = known(\.isWaived, "under `allow` or `tolerate`") + known(\.isKnown, "in the baseline")
+    let upgrade = problems.contains { $0.code == Lab.otherReleaseCode } ? " or due to the upgrade" : ""
+    let permitted = known(\.isWaived, "under `allow` or `tolerate`") + known(\.isKnown, "in the baseline" + upgrade)
     text.row("known", parts(declared) + permitted, parts(declared).isEmpty ? .muted : .warning)
     if isFull {
       writeExcused(to: &text)

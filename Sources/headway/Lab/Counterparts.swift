@@ -76,17 +76,19 @@ enum Counterparts {
     let preview: SimInstant = found == nil && outage != nil ? LabSession.sharedOutage.upperBound : .distantFuture
     result.preview = preview
     session.go(before: preview)
-    if found == nil, difference == 0 { result.remark = remark(onEqual: session.graph, and: other.session.graph) }
+    if found == nil, difference == 0 {
+      result.remark = remark(onEqual: session.graph, and: other.session.graph, sharesNode: outage != nil)
+    }
     return result
   }
 
   /// A fault of a part that only one design has was not tried on both, and may well tell them apart.
-  private static func remark(onEqual own: Graph, and other: Graph) -> String {
+  private static func remark(onEqual own: Graph, and other: Graph, sharesNode: Bool) -> String {
     let names = [own, other].map { $0.nodes.map(\.name) + $0.channels.map(\.name) }
     let unshared = names[0].filter { !names[1].contains($0) } + names[1].filter { !names[0].contains($0) }
-    return unshared.isEmpty
-      ? "the two end alike in each scenario, crash and outage that was tried"
-      : "only one design has \(enumerated(unshared, limit: 3)), so faults there are not compared"
+    guard !unshared.isEmpty else { return "the two end alike in each scenario, crash and outage that was tried" }
+    return (sharesNode ? "the two end alike in what was tried; " : "")
+      + "only one design has \(enumerated(unshared, limit: 3)), so faults there are not compared"
   }
 
   private static let mostRead = 200

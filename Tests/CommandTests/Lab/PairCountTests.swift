@@ -53,4 +53,19 @@ import Testing
       #expect(marks[side].count { $0 == "■" } == expected["waiting"], "\(marks[side])")
     }
   }
+
+  private func frame(of names: [String], _ options: [String] = []) throws -> String {
+    let files = names.map { Repository.path("Graphs/checkout/\($0).yaml") }
+    return try Program.run(["record", files[0], "--beside", files[1], "--size", "160x48", "--still", "text"] + options)
+      .output
+  }
+
+  /// After this crash the saga publishes two events again, and their readers skip them.
+  @Test func anAbsorbedMessageIsNeitherDoubledNorADifference() throws {
+    let names = ["choreographed-saga", "durable-orchestrator"]
+    let crashed = try frame(of: names, ["--fault", "{crash: pay, after: work}", "--step", "332"])
+    #expect(crashed.ranges(of: "0 doubled").count == 2 && !crashed.contains(/twice|×2/), "\(crashed)")
+    let chosen = try frame(of: names)
+    #expect(chosen.contains("; email twice (tolerated)") && chosen.ranges(of: "twice").count == 1, "\(chosen)")
+  }
 }

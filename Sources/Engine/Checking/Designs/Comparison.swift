@@ -88,6 +88,8 @@ public struct ComparedRun: Equatable, Sendable {
   public var requests: [RequestReport] = []
   /// The faults that were never injected. A run with any says nothing about them.
   public var unstruck: [NamedFault] = []
+  /// As `Judgement.damage(in:)` gives it.
+  var damage: [AnomalyCode] = []
 }
 
 public struct AnswerCount: Equatable, Sendable {

@@ -215,7 +215,8 @@ private struct TimedRun {
       steps: execution.simulator.steps, stateHash: execution.stateHash,
       isComplete: execution.isComplete, load: execution.loadReport,
       requests: judgement.requestReports(in: execution.deployment.graph),
-      unstruck: execution.unstruck.map(FaultText(graph: execution.deployment.graph).named))
+      unstruck: execution.unstruck.map(FaultText(graph: execution.deployment.graph).named),
+      damage: judgement.damage(in: execution.deployment.graph))
   }
 
   private func longest(_ roots: [RootOutcome], _ load: Load, _ event: (RootOutcome) -> Int?) -> SimDuration? {

@@ -34,8 +34,8 @@ extension Lab {
       if found != nil, row.load.count > mostTriggersCompared { break }
       let runs = designs.compactMap { cell(row, $0, options, pace: pace)?.run }
       guard runs.count == 2, runs[0].differs(from: runs[1]) else { continue }
-      if found == nil || runs[0].outcome != runs[1].outcome { found = row }
-      if runs[0].outcome != runs[1].outcome { break }
+      if found == nil || runs[0].damage != runs[1].damage { found = row }
+      if runs[0].damage != runs[1].damage { break }
     }
     guard let found else { return nil }
     let faults = read(faults: found.faults.texts, in: designs[0].graph, as: "--fault").faults
@@ -60,10 +60,10 @@ extension Lab {
 }
 
 extension ComparedRun {
-  /// True if all faults struck in both runs, and they differ in more than their timing.
+  /// True if all faults struck in both runs, and they differ in more than their timing and what they absorb.
   package func differs(from other: ComparedRun) -> Bool {
     unstruck.isEmpty && other.unstruck.isEmpty
-      && (outcome != other.outcome || answers != other.answers
+      && (damage != other.damage || answers != other.answers
         || requests.map(\.result) != other.requests.map(\.result))
   }
 }

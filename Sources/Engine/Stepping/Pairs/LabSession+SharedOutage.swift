@@ -60,6 +60,6 @@ extension LabSession {
   private func totals(of plan: RunPlan, pace: () -> Pace) -> RunTally.Counts? {
     var run = Execution(deployment, load: plan.load, faults: plan.faults, seed: options.seed)
     run.finish(atStep: Self.stepLimit, pace: pace)
-    return run.rest == nil ? nil : RunTally.Counts(run.judgement)
+    return run.rest == nil ? nil : RunTally.Counts(run.judgement, in: deployment.graph)
   }
 }

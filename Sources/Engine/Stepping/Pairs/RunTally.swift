@@ -1,3 +1,4 @@
+import Checking
 import GraphNodes
 import LabEngine
 import MachineContract
@@ -38,6 +39,8 @@ package struct RunTally: Sendable {
   package private(set) var requests: [Request] = []
   /// The counts at the first rest; all zero for a run that was cut.
   package let totals: Counts
+  /// The names of the effects for which requests count as doubled.
+  package let doubledEffects: [String]
   package let reports: [RequestReport]
   /// The step of the first rest. What a recovery does after it changes no result.
   package let rest: Int
@@ -51,7 +54,9 @@ package struct RunTally: Sendable {
 
   fileprivate init(of branch: LabBranch, in deployment: Deployment) {
     let seen = RunObservations(of: branch, in: deployment)
-    totals = Counts(branch.judgement)
+    let doubled = branch.judgement.doubledEffects(in: deployment.graph)
+    totals = Counts(branch.judgement, in: deployment.graph)
+    doubledEffects = doubled.map { $0.subject.name(in: deployment.graph) }.withoutRepeats
     reports = branch.judgement.requestReports(in: deployment.graph)
     rest = seen.rest
     places = seen.places
@@ -67,13 +72,14 @@ package struct RunTally: Sendable {
     let blank = WorkJudge(graph: deployment.graph, same: end.load.same)
     let facts = end.facts
     let anomalies = Dictionary(grouping: branch.judgement.anomalies.filter { $0.recovery != .appeared }, by: \.root)
+    let repeats = Dictionary(grouping: doubled, by: \.root)
     for (root, entries) in roots {
       let own = anomalies[root] ?? []
       // Work is lost by the fault that follows its last event.
       let loss = own.filter { $0.code == .lost }.map { branch.anomalyClock.step(of: .anomaly($0)) }.max()
       let last = min(rest, max(entries[entries.count - 1].step, loss ?? 0))
       let result = seen.result(of: entries, by: blank, facts) ?? .waiting
-      let repeated = own.filter { $0.code == .dup }.map(\.step).min()
+      let repeated = repeats[root]?.map(\.step).min()
       requests.append(
         Request(start: entries[0].step, end: result == .waiting ? nil : last, result: result, repeated: repeated))
     }
@@ -125,10 +131,10 @@ package struct RunTally: Sendable {
 }
 
 extension RunTally.Counts {
-  init(_ judgement: Judgement) {
+  init(_ judgement: Judgement, in graph: Graph) {
     self.init()
     for group in judgement.requests { self[group.outcome.result] += group.count }
-    doubled = Set(judgement.anomalies.filter { $0.code == .dup && $0.recovery != .appeared }.map(\.root)).count
+    doubled = Set(judgement.doubledEffects(in: graph).map(\.root)).count
   }
 }
 

@@ -85,7 +85,7 @@ struct StackFace {
   private mutating func addWork(of node: NodeID, in design: StackedDesign, at moment: LabMoment) {
     let isSingle = design.tally.totals.started <= 1
     let effects = Self.effects(of: node, in: design)
-    let repeats = moment.anomalies.filter { $0.place == .node(node) && $0.code == .dup }
+    let repeats = moment.anomalies.filter { $0.place == .node(node) && design.isDoubledEffect($0) }
     for anomaly in repeats {
       let times = glyphs.pick("×", "x") + String(anomaly.applications)
       add(["\(anomaly.effect ?? "") \(times)", times], Style(anomaly.isViolation ? .bad : .warning, bold: true))

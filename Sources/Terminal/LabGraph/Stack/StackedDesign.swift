@@ -59,6 +59,11 @@ package struct StackedDesign: Sendable {
     return Name(text: graph.name(of: place), isChannel: isChannel)
   }
 
+  /// False for every anomaly but a DUP, and for a message that was only sent again.
+  package func isDoubledEffect(_ anomaly: PlacedAnomaly) -> Bool {
+    anomaly.code == .dup && tally.doubledEffects.contains { $0 == anomaly.effect }
+  }
+
   func place(named name: Name) -> Edge.End? {
     name.isChannel
       ? graph.channel(named: name.text).map { .channel($0) } : graph.node(named: name.text).map { .node($0) }
@@ -78,7 +83,7 @@ package struct StackedDesign: Sendable {
   /// The places that explain the run, in groups from the most important to the least.
   var tiers: [[Edge.End]] {
     let kept = [keeper].compactMap(\.self)
-    let harmed = anomalies.filter(\.isViolation).map(\.place)
+    let harmed = anomalies.filter { $0.isViolation || isDoubledEffect($0) }.map(\.place)
     let expected = expected
     let working = places.filter { place in
       guard case .node(let node) = place else { return false }

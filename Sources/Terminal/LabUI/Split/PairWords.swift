@@ -51,7 +51,9 @@ struct PairWords {
       }
     }
     // The counts have the other anomalies.
-    let named = design.anomalies.filter { [.dup, .ooo, .overload, .diverge, .stale, .state].contains($0.code) }
+    let named = design.anomalies.filter {
+      design.isDoubledEffect($0) || [.ooo, .overload, .diverge, .stale, .state].contains($0.code)
+    }
     for anomaly in named {
       let subject = anomaly.effect ?? design.graph.name(of: anomaly.place)
       let isOften = anomaly.code == .dup && anomaly.applications > 2
@@ -59,8 +61,17 @@ struct PairWords {
       line.append(
         isOften ? "\(subject) \(anomaly.applications) times" : anomaly.code.headline(of: subject),
         Style(anomaly.isViolation ? .bad : .warning, bold: true))
+      if isTolerated(anomaly) { line.append(" (tolerated)", Style(.muted)) }
     }
     return line
+  }
+
+  /// It explains why a repeated effect can stand under a PASS.
+  private func isTolerated(_ anomaly: PlacedAnomaly) -> Bool {
+    !anomaly.isViolation && anomaly.effect != nil
+      && design.graph.expectations.tolerate.contains {
+        $0.anomaly == anomaly.code && $0.under.isEmpty && $0.subject.map { design.graph[$0] } == anomaly.effect
+      }
   }
 }
 

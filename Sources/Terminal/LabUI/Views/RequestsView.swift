@@ -39,7 +39,7 @@ struct RequestsView {
         .init(tracedSteps.map { "By step \($0), " } ?? "By the end of this run, ", Style(.muted)), at: 0)
     }
     if let bar = waterfall.rows[0].bars.last {
-      let length = (bar.end.time - waterfall.start).rough
+      let length = (bar.end.time - (isClient ? waterfall.asked : waterfall.start)).rough
       if bar.hasFailed {
         line.append(" failed after \(length)", Style(.bad, bold: true))
       } else if bar.isOpen {

@@ -55,6 +55,8 @@ struct Waterfall: Sendable {
   /// The trigger's name, such as `web-1`.
   let name: String
   let start: SimInstant
+  /// When the first node makes its call, if the work of others begins with that; else `start`.
+  let asked: SimInstant
   private(set) var end: SimInstant
   /// Each row is followed by the rows that it started. The first is where the request began.
   private(set) var rows: [Row] = []
@@ -70,6 +72,8 @@ struct Waterfall: Sendable {
   ) {
     let first = request.events[0]
     (name, start, end) = (trace[first].key ?? trace[first].actor, trace[first].time, trace[first].time)
+    let handover = request.events.first { trace[$0].verb == .called || trace[$0].place != trace[first].place }
+    asked = handover.flatMap { trace[$0].verb == .called ? trace[$0].time : nil } ?? start
     var reader = WaterfallReader(of: request.root, in: attempts, graph: graph, guarded: guarded)
     for index in request.events { reader.read(trace[index], at: index) }
     reader.addAttempts()

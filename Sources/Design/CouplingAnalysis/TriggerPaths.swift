@@ -26,7 +26,8 @@ struct TriggerPaths: Sendable {
     let graph = wiring.graph
     self.wiring = wiring
     self.graph = graph
-    isAtomic = graph.handlerIDs.map { graph.acceptsAtomically($0) }
+    var acceptance = AtomicAcceptance(wiring)
+    isAtomic = graph.handlerIDs.map { acceptance.holds(for: $0) }
     roots = Array(repeating: nil, count: graph.handlers.count)
     hops = Array(repeating: 0, count: graph.handlers.count)
     isReached = Array(repeating: false, count: graph.handlers.count)

@@ -116,25 +116,4 @@ extension Graph {
     let names = Set(effects.map { self[$0] })
     return stepIDs.filter { effectName(of: $0).map(names.contains) ?? false }
   }
-
-  /// True where all that a handler changes is committed at once, and a message to somebody among it: after a crash
-  /// either nothing has happened, and the caller knows, or the message is there.
-  func acceptsAtomically(_ handler: HandlerID) -> Bool {
-    let acting = withRowBranches(self[handler].steps).filter { step in
-      self[step].verb.hasSideEffect && !usesMemory(step) || self[step].verb.isGroup
-    }
-    if self[self[handler].node].work == .transactional {
-      // The handler is one transaction, whatever is written around its steps.
-      let committed = acting.flatMap { step -> [StepID] in
-        if case .transaction(let steps, _) = self[step].verb { withRowBranches(steps) } else { [step] }
-      }
-      return committed.allSatisfy { self[$0].verb.fitsTransaction }
-        && committed.contains { self[$0].verb.output != nil }
-    }
-    guard acting.count == 1 else { return false }
-    if case .transaction(let steps, _) = self[acting[0]].verb {
-      return withRowBranches(steps).contains { self[$0].verb.output != nil }
-    }
-    return self[acting[0]].verb.output != nil
-  }
 }

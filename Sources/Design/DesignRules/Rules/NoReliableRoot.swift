@@ -8,9 +8,11 @@ enum NoReliableRoot: Rule {
     code: "HW101", title: "no reliable root", grade: .error,
     what: """
       The workflow has `must_complete`, but a core effect has no reliable trigger (M11), such as a queue, a topic, a \
-      durable node or an `every` timer, and its handler does not commit its work together with a message. Client \
-      retries do not count, because the client can go away. Nor does a node with `on_restart: abandon`, a reader that \
-      acknowledges first or skips a record when its call fails, or a trigger before a one-way call.
+      durable node or an `every` timer, and its handler does not commit its work together with a message. That is \
+      asked of each path through the handler's branches: it changes nothing, or has one such commit before any \
+      `reply`. A call counts as what its callee does. Client retries do not count, because the client can go away. Nor \
+      does a node with `on_restart: abandon`, a reader that acknowledges first or skips a record when its call fails, \
+      or a trigger before a one-way call.
       """,
     why: """
       If the process crashes, the request existed only in its memory, and the user may have closed the page. Nothing \
@@ -40,7 +42,10 @@ enum NoReliableRoot: Rule {
     anomalies: [.lost, .partial, .saga], remedies: [.retryInPlace, .durable, .queue])
 
   static func findings(in design: Design) -> [Finding] {
-    guard design.graph.workflow.mustComplete else { return [] }
+    design.graph.workflow.mustComplete ? openFindings(in: design) + findingsOfRelease6(in: design) : []
+  }
+
+  private static func openFindings(in design: Design) -> [Finding] {
     let uncovered = design.coupling.roots.uncovered
     guard let first = uncovered.first else { return formerFindings(in: design) }
     let nodes = uncovered.map { design.node(of: $0.step).name }
@@ -63,6 +68,25 @@ enum NoReliableRoot: Rule {
         related: uncovered.dropFirst().prefix(3).map { .init(.step($0.step), "also this step") },
         fix: abandoning?.adviceToResume ?? fix ?? retrying)
     ]
+  }
+
+  /// Up to 0.6.0, the rule saw no commit behind a branch or beside a call. Those waivers must not become findings.
+  private static func findingsOfRelease6(in design: Design) -> [Finding] {
+    let graph = design.graph
+    return design.coupling.roots.effects.filter { effect in
+      guard case .atomicAcceptance(let handler) = effect.root else { return false }
+      let steps = graph.withRowBranches(graph[handler].steps)
+      return steps.count { graph[$0].verb.hasSideEffect || graph[$0].verb.isGroup } > 1
+        || design.index.steps(of: handler).contains {
+          graph[$0].isCall || graph[$0].verb.isGroup && !graph[$0].verb.isTransaction
+        }
+    }
+    .map { effect in
+      Finding(
+        design.node(of: effect.step).name, "it has a reliable trigger", at: .step(effect.step), names: [effect.name]
+      )
+      .exempt(if: true)
+    }
   }
 
   /// Up to 0.3.0, a design that only channels or timers start had this finding. Its waiver must not become one.

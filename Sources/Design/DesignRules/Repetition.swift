@@ -28,7 +28,7 @@ extension Design {
       for step in index.steps(of: waiting[next]) {
         guard case .call(let call) = graph[step].verb, repetitions[call.handler.index] == nil else { continue }
         if graph.isOnPlatform, node(of: step).isManaged, node(of: step).work == .durable { continue }
-        if isMarked(step) || index.isUnreachable(step) { continue }
+        if isMarked(step) || claimInCallee(before: step) != nil || index.isUnreachable(step) { continue }
         repetitions[call.handler.index] = .rerun(step)
         waiting.append(call.handler)
       }
@@ -104,6 +104,7 @@ extension Design {
     guard graph[step].verb.ownEffect != nil, !graph.usesMemory(step) else { return true }
     // A provider's key depends on the call, so the rules judge it there.
     return !protection(of: step).subtracting(.providerKey).isEmpty || onlySetsRow(step) || isLeftToOtherChecks(step)
+      || claimInCallee(before: step) != nil
   }
 
   /// True for an unprotected step with which the rules are lenient on purpose. A key that protects nothing has its own
@@ -122,7 +123,7 @@ extension Design {
   func effectsKnownByID(in handler: HandlerID) -> [StepID] {
     index.steps(of: handler).filter {
       graph[$0].effect != nil && graph[$0].verb.identity == nil && isRecognised($0) && guards[$0] == nil
-        && !onlySetsRow($0)
+        && !onlySetsRow($0) && claimInCallee(before: $0) == nil
     }
   }
 

@@ -25,17 +25,22 @@ public struct RowGuards: Sendable {
   /// Of the marks that prevent the repeat of each step, the one that lasts longest. Used only for lookup.
   private var longestMarks: [StepID: StepID] = [:]
   private let wholeTransactions: Set<HandlerID>
+  /// Indexed like `Graph.rows`.
+  private let writesByRow: [[StepID]]
 
   init(_ index: GraphIndex) {
     self.index = index
+    let writes = index.graph.rows.isEmpty ? [] : index.graph.stepIDs.filter { index.graph[$0].writesRow }
+    writesByRow = index.graph.rows.indices.map { row in writes.filter { index.graph[$0].row?.declared == row } }
     wholeTransactions = Set(
       index.graph.nodes.filter { $0.work == .transactional }.flatMap(\.handlers).filter { handler in
         !index.steps(of: handler).contains { index[$0].transaction != nil }
       })
     for handler in graph.handlerIDs {
       for (read, mark) in rewrites(in: handler) where hasLastingRow(mark) {
+        let marked = states(after: mark)
         for step in index.forwardSteps(of: handler) {
-          guard let found = protection(of: step, by: read, mark) else { continue }
+          guard let found = protection(of: step, by: read, mark, leaving: marked) else { continue }
           add(found, to: step, by: mark)
         }
       }
@@ -88,18 +93,69 @@ public struct RowGuards: Sendable {
     return graph.ends(taken) && index.precedes(read, step)
   }
 
-  /// True if the mark sets a state in which the read skips the step, and no write leads back out of such states.
-  private func isGuarded(_ step: StepID, by read: StepID, after mark: StepID) -> Bool {
-    guard let access = graph[mark].row, let row = access.declared, case .set(let marked) = access.change else {
-      return false
+  /// The state in which the write leaves its row; nil if its `from`, or a read under the same lock, keeps it from a row
+  /// in this state.
+  public func state(after write: StepID, from state: RowState) -> RowState? {
+    guard let access = graph[write].row, access.states?.contains(state) != false else { return nil }
+    let earlier = index.steps(of: graph[write].handler).filter { $0 < write && isSameRow($0, write) }
+    // A read says nothing about the row once the transaction has written it.
+    let reads = earlier.reversed().prefix { graph[$0].readsRow }
+    return reads.contains { isIsolated($0, write) && skips(write, if: $0, finds: state) }
+      ? nil : access.state(after: state)
+  }
+
+  /// The states of a declared row that writes can lead to, with these first. A counter that leaves its range can have
+  /// any value.
+  public func states(of row: Int, from first: [RowState], by counts: (StepID) -> Bool = { _ in true }) -> [RowState] {
+    let (values, writes) = (graph.rows[row].values, writes(of: row).filter(counts))
+    var reached = first
+    var position = 0
+    while position < reached.count {
+      for write in writes {
+        guard let next = state(after: write, from: reached[position]), !reached.contains(next) else { continue }
+        guard values.contains(next) else { return (reached + values + [next]).withoutRepeats }
+        reached.append(next)
+      }
+      position += 1
     }
-    let canBeRefusedByState = access.states != nil || access.older != nil
-    guard !canBeRefusedByState, skips(step, if: read, finds: marked) else { return false }
-    let skipping = graph.rows[row].values.filter { skips(step, if: read, finds: $0) }
-    return graph.steps.allSatisfy { other in
-      guard other.writesRow, let write = other.row, write.declared == row else { return true }
-      return skipping.allSatisfy { write.states?.contains($0) == false || skipping.contains(write.state(after: $0)) }
+    return reached
+  }
+
+  /// All writes of a declared row.
+  public func writes(of row: Int) -> [StepID] { writesByRow[row] }
+
+  /// The states that a row can have at any time after this write; empty if the write is not certain to set one.
+  private func states(after mark: StepID) -> [RowState] {
+    guard let access = graph[mark].row, let row = access.declared, case .set(let marked) = access.change,
+      access.states == nil, access.older == nil
+    else { return [] }
+    return states(of: row, from: [marked])
+  }
+
+  /// True if the transaction of the step cannot commit it without a later write after which the read skips it.
+  private func isAlwaysMarked(_ step: StepID, for read: StepID) -> Bool {
+    /// Nil if some paths reach the end of the steps unmarked, and none stops.
+    func marks(_ steps: [StepID]) -> Bool? {
+      for next in steps {
+        guard let result = marks(at: next) else { continue }
+        if !result || graph[next].when == nil || graph[next].when == index[step].event { return result }
+      }
+      return nil
     }
+    func marks(at next: StepID) -> Bool? {
+      if graph[next].verb.endsHandler { return !graph[next].verb.isStop }
+      let later = isSameRow(next, read) ? states(after: next) : []
+      if !later.isEmpty, later.allSatisfy({ skips(step, if: read, finds: $0) }) { return true }
+      let results = graph.inlineBlocks(of: next).map { marks($0.steps) }
+      if results.contains(false) { return false }
+      let takesOne = !results.isEmpty && (graph[next].verb.isGroup || graph[next].readsRow)
+      return takesOne && !results.contains(nil) ? true : nil
+    }
+    for around in graph.nesting(of: step).prefix(while: { $0 != index[step].transaction }) {
+      let siblings = index.block(around: around)?.steps ?? graph[graph[step].handler].steps
+      if let result = marks(siblings.filter { $0 > around }) { return result }
+    }
+    return false
   }
 
   /// True if the step runs only when this conditional write succeeded.
@@ -195,9 +251,12 @@ public struct RowGuards: Sendable {
       ? index[claim].transaction.map { $0 == index[step].transaction } == true ? .markedLater : .markedEarlier : nil
   }
 
-  private func protection(of step: StepID, by read: StepID, _ mark: StepID) -> Marking? {
-    let isBehindGuard = isGuarded(step, by: read) || isGuarded(step, by: read, after: mark)
-    guard isBehindGuard, !isBypassed(read, before: step) else { return nil }
+  /// - Parameter marked: as `states(after:)` gives them for the mark.
+  private func protection(of step: StepID, by read: StepID, _ mark: StepID, leaving marked: [RowState]) -> Marking? {
+    let needsMissingRow = isGuarded(step, by: read)
+    guard needsMissingRow || !marked.isEmpty && marked.allSatisfy({ skips(step, if: read, finds: $0) }),
+      !isBypassed(read, before: step)
+    else { return nil }
     // An attempt that the engine's server has timed out runs on beside the next, under the same lock.
     let canOverlapItself = graph.bodies(around: step).contains { graph.serverTimeout(of: $0)?.finite != nil }
     let isSerialized = isExclusive(at: read) && !canOverlapItself
@@ -205,6 +264,7 @@ public struct RowGuards: Sendable {
     let isGated = isGated(step, by: mark) && !isBypassed(mark, before: step)
     let (follows, precedes) = (index.precedes(mark, step), index.precedes(step, mark))
     if step == mark || commitTogether(step, mark) && (follows || precedes) {
+      guard needsMissingRow || !precedes || isAlwaysMarked(step, for: read) else { return nil }
       // If a conditional write is rejected and has no `else`, its whole transaction is rolled back.
       let rollsBack = self.isGated(mark, by: mark) && graph[mark].row?.otherwise == nil
       return isAlone || isGated || rollsBack ? .atomic : nil

@@ -12,9 +12,11 @@ enum UnprotectedWork: Rule {
       record again, to scans, to nodes whose call a `retry` or a resumed durable run repeats, to a `cron` trigger in \
       several instances, and to everything they call, except externals (HW204), compensations (HW404) and stream jobs \
       (HW503). A `read` that skips the step when it finds a row deduplicates too, if that row is written before or \
-      with the step and cannot race (HW212). A `write` with `to` is exempt. So is one that sets a row without reading \
-      it, unless `once` or `at_most_once` names it, or `never` has `DUP`. A block with `retry` repeats its steps when \
-      a later one fails, also in a durable node. A row in memory does not deduplicate.
+      with the step and cannot race (HW212). With `is`, it must skip the step in each state that the row can have \
+      afterwards. So does a claim in a callee, if its refusal ends the caller's work and nothing reopens the row. A \
+      `write` with `to` is exempt. So is one that sets a row without reading it, unless `once` or `at_most_once` names \
+      it, or `never` has `DUP`. A block with `retry` repeats its steps when a later one fails, also in a durable node. \
+      A row in memory does not deduplicate.
       """,
     onPlatform: .init(
       what: """
@@ -76,10 +78,14 @@ enum UnprotectedWork: Rule {
       let steps = design.index.steps(of: handler).filter { ofHandler != nil || design.repetitionByBlock(of: $0) != nil }
       let exposed = steps.filter { !design.isRecognised($0) && !design.index.isUnreachable($0) }
       // Earlier releases reported the effects behind `is`, so a design may have a waiver for them.
-      let isExempt = exposed.isEmpty && steps.contains { design.graph[$0].row?.cases.isEmpty == false }
-      let effects =
-        isExempt ? steps.filter { design.graph[$0].verb.ownEffect != nil && design.guards[$0] != nil } : exposed
-      guard let first = effects.first else { return nil }
+      let hasCases = steps.contains { design.graph[$0].row?.cases.isEmpty == false }
+      let guarded = steps.filter { step in
+        design.graph[step].verb.ownEffect != nil
+          && (hasCases && design.guards[step] != nil || design.claimInCallee(before: step) != nil)
+      }
+      let isExempt = exposed.isEmpty
+      let effects = isExempt ? guarded : exposed
+      guard let first = effects.first else { return formerFinding(about: handler, design) }
       let ofBlock = design.repetitionByBlock(of: first)
       guard let repetition = ofBlock ?? ofHandler else { return nil }
       let repeated = ofBlock == nil ? "`\(node.name)`" : "a block of `\(node.name)`"
@@ -97,6 +103,22 @@ enum UnprotectedWork: Rule {
           ? .warning : nil
       ).exempt(if: isExempt)
     }
+  }
+
+  /// Up to 0.6.0, a handler had this finding although a guard keeps its caller from calling again. Its waiver must not
+  /// become a finding.
+  private static func formerFinding(about handler: HandlerID, _ design: Design) -> Finding? {
+    let isGuarded = design.index.callers(of: handler).contains { call in
+      design.claimInCallee(before: call) != nil
+        || design.isMarked(call)
+          && design.index.steps(of: design.graph[call].handler).contains {
+            design.graph[$0].row?.cases.isEmpty == false
+          }
+    }
+    guard isGuarded else { return nil }
+    let names = design.index.steps(of: handler).compactMap { design.graph[$0].verb.ownEffect.map { design.graph[$0] } }
+    return Finding(design.node(of: handler).name, "a guard protects its call", at: .handler(handler), names: names)
+      .exempt(if: true)
   }
 
   static func findings(onPlatform imported: ImportedDesign) -> [Finding] {

@@ -9,8 +9,14 @@ struct RowRace {
   let field: NameID
   /// The effects without an idempotency key that two racing attempts both perform, since both find the row missing.
   let effects: [StepID]
-  /// True if a later, isolated read makes the same decision again, so that the race does no harm.
-  let isDecidedAgain: Bool
+  /// Nil unless a later read is isolated together with the write. Then the states in which the first read skips work,
+  /// and the second does not.
+  let untested: [RowState]?
+  /// True if a callee's claim lets only one attempt reach the write and the effects.
+  let isClaimedByCallee: Bool
+
+  /// True if the race does no harm, because the decision is made again or only once.
+  var isPrevented: Bool { untested == [] || isClaimedByCallee }
 }
 
 extension Design {
@@ -37,24 +43,43 @@ extension Design {
       if graph.usesMemory(write), effects.isEmpty { return nil }
       let isLost = !isSafe && !isTested(write) && !isClaimed(write)
       guard isLost || access.isConditional && !effects.isEmpty else { return nil }
-      let isDecidedAgain = rewrites.contains { $0.write == write && repeats($0.read, decisionOf: read, before: write) }
-      return RowRace(read: read, write: write, field: access.field, effects: effects, isDecidedAgain: isDecidedAgain)
+      let untested = rewrites.filter { $0.write == write }
+        .compactMap { states(untestedBy: $0.read, after: read, before: write) }.min { $0.count < $1.count }
+      let isClaimedByCallee = ([write] + effects).allSatisfy { step in
+        claimInCallee(before: step).map { graph[$0].row?.field == access.field } ?? false
+      }
+      return RowRace(
+        read: read, write: write, field: access.field, effects: effects, untested: untested,
+        isClaimedByCallee: isClaimedByCallee)
     }
-    let harmfulFirst = races.filter { !$0.isDecidedAgain } + races.filter(\.isDecidedAgain)
+    let harmfulFirst = races.filter { !$0.isPrevented } + races.filter(\.isPrevented)
     return harmfulFirst.filter { told.insert(graph[$0.write].rowName).inserted }
   }
 
-  /// True if the second read is isolated together with the write, and skips all the work that the first one skips.
-  private func repeats(_ second: StepID, decisionOf first: StepID, before write: StepID) -> Bool {
+  /// The states that the row can get after the first read, and in which only that read skips some work. Nil unless the
+  /// second read is isolated together with the write.
+  private func states(untestedBy second: StepID, after first: StepID, before write: StepID) -> [RowState]? {
     let isOnEveryPath = index.precedes(second, write) || graph.nesting(of: write).contains(second)
-    guard first < second, isOnEveryPath, guards.isIsolated(second, write) else { return false }
-    let states = graph[write].row?.declared.map { graph.rows[$0].values } ?? [.missing, .found]
+    guard first < second, isOnEveryPath, guards.isIsolated(second, write) else { return nil }
     let work = index.forwardSteps(of: graph[write].handler).filter { step in
-      step == write || graph[step].verb.hasSideEffect && canBothRun(step, write)
+      // Only one of two attempts wins a claim.
+      let isOwnClaim = guards.isClaim(step) && graph[step].row?.field == graph[write].row?.field
+      return step == write || graph[step].verb.hasSideEffect && canBothRun(step, write) && !isOwnClaim
     }
-    return work.allSatisfy { step in
-      states.allSatisfy { !guards.skips(step, if: first, finds: $0) || guards.skips(step, if: second, finds: $0) }
+    let untested = work.flatMap { step in
+      states(after: first, reaching: step).filter {
+        guards.skips(step, if: first, finds: $0) && !guards.skips(step, if: second, finds: $0)
+      }
     }
+    return untested.withoutRepeats
+  }
+
+  /// The states that the row can have while an attempt that has passed the read is on its way to the step.
+  private func states(after read: StepID, reaching step: StepID) -> [RowState] {
+    guard let row = graph[read].row?.declared else { return [.missing, .found] }
+    let declared = graph.rows[row]
+    guard declared.expires == nil else { return declared.values }
+    return guards.states(of: row, from: declared.values.filter { !guards.skips(step, if: read, finds: $0) })
   }
 
   /// True if the write, or another in its transaction, is conditional. Without an `isolation`, such a

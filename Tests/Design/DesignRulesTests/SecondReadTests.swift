@@ -41,4 +41,49 @@ import Testing
     let found = try findings(Self.design.replacing(old, with: new)).map(\.code)
     #expect(found.filter(["HW202", "HW212"].contains) == codes)
   }
+
+  private let checkout = RuleTwins(
+    code: "HW212",
+    design: """
+      rows:
+        cart: {by: cart_id, states: [open, paid, closed], initial: open}
+        coupon: {by: cart_id, states: [free, used], initial: free}
+      nodes:
+        web: {kind: client, do: [{call: bank}, {call: shop}]}
+        bank: {do: [{write: cart, from: [open], to: paid, else: []}]}
+        shop:
+          concurrency: 4
+          do:
+            - {read: cart, is: {closed: [{stop: early}], open: [{fail: not paid}]}}
+            - {write: coupon, from: [free], to: used, else: []}
+            - tx: [{read: cart, lock: true, is: {closed: [{stop: late}]}}, {write: order}, {write: cart, to: closed}]
+              dedup: false
+      """)
+
+  @Test func `the second read need not test a state that cannot come back`() throws {
+    try checkout.expectSound(formerlyWaived: "shop")
+    try checkout.expectFinding(afterEach: [
+      "from: [open], to: paid": "from: [paid], to: open", "initial: open": "initial: open, expires: 1h",
+      "{write: coupon, from: [free], to: used, else: []}": "{write: coupon, to: used}", "lock: true, ": "",
+    ])
+  }
+
+  @Test func `the finding names the state that the second read misses`() throws {
+    let found = try findings(checkout.design.replacing("from: [open], to: paid", with: "from: [paid], to: open"))
+    #expect(found.contains { $0.code == "HW212" && $0.message.hasPrefix("`cart` can become `open` after `shop`") })
+  }
+
+  @Test func `a claim in a callee lets only one attempt read and write`() throws {
+    let twins = RuleTwins(
+      code: "HW212",
+      design: """
+        rows: {seen: {by: order_id, states: [new, taken], initial: new}}
+        nodes:
+          web: {kind: client, do: [{call: shop}]}
+          shop: {concurrency: 4, do: [{call: store}, {read: total, row: order_id}, {write: total, row: order_id}]}
+          store: {do: [{write: seen, from: [new], to: taken}]}
+        """)
+    try twins.expectSound(formerlyWaived: "shop")
+    try twins.expectFinding(afterEach: ["by: order_id": "by: click_id", "to: taken": "to: taken, else: []"])
+  }
 }

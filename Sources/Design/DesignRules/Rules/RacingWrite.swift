@@ -11,11 +11,11 @@ enum RacingWrite: Rule {
       and its node can run two attempts for that row at once: it is durable or its `concurrency` or `instances` is \
       above one, and neither `serial` nor an ordered channel serializes the attempts by the row's field. A conditional \
       write does not protect an `effect` without a key that comes before it, or that also runs after the write was \
-      rejected. Steps behind a claim on any row with the same field are safe. A flag is exempt: a row with one write, \
-      which runs only if the row is missing, where that write and all other work after the read, also in callees, have \
-      the row's field as their `key`. So is a read whose decision is made again under the row's lock. The rows of a \
-      stream job cannot race. A row in memory races within one instance, and is reported only if that repeats an \
-      effect.
+      rejected. Steps behind a claim on any row with the same field are safe, also if a callee makes it (HW202). A \
+      flag is exempt: a row with one write, which runs only if the row is missing, where that write and all other work \
+      after the read, also in callees, have the row's field as their `key`. So is a read whose decision is made again \
+      under the row's lock, for each state that a write can give the row in between. The rows of a stream job cannot \
+      race. A row in memory races within one instance, and is reported only if that repeats an effect.
       """,
     why: """
       Both attempts see the same state and both act on it, so one update is lost or the work is done twice. It takes \
@@ -40,7 +40,7 @@ enum RacingWrite: Rule {
         let canBeStale = design.graph[race.write].row?.isConditional != true && !design.graph.usesMemory(race.write)
         let stale: [AnomalyCode] = canBeStale ? [.stale] : []
         return finding(for: race, design).predicting(stale + (race.effects.isEmpty ? [] : [.dup]))
-          .exempt(if: race.isDecidedAgain || isKeyedFlag(race, design))
+          .exempt(if: race.isPrevented || isKeyedFlag(race, design))
       }
     }
   }
@@ -92,6 +92,15 @@ enum RacingWrite: Rule {
         .init(
           .node(graph[graph[race.write].handler].node, key: "serial"),
           "this lock is keyed by `\(graph[lock])`, but the row by `\(graph[race.field])`"))
+    }
+    if let declared = graph[race.write].row?.declared, let untested = race.untested, effects.isEmpty {
+      let states = listed(untested.map(graph.rows[declared].name))
+      return Finding(
+        node.name,
+        "\(listed(row)) can become \(states) after `\(node.name)` has read it, "
+          + "and the second read does not skip the same work",
+        at: .step(race.write), names: row, related: [.init(.step(race.read), "this read holds no lock")],
+        fix: "test the same states in the second read, and do no work between the two")
     }
     guard graph[race.write].row?.isConditional == true, let effect = race.effects.first else {
       let doubled = effects.isEmpty ? "" : ", and both perform \(listed(effects))"

@@ -15,7 +15,8 @@ enum RacingWrite: Rule {
       flag is exempt: a row with one write, which runs only if the row is missing, where that write and all other work \
       after the read, also in callees, have the row's field as their `key`. So is a read whose decision is made again \
       under the row's lock, for each state that a write can give the row in between. The rows of a stream job cannot \
-      race. A row in memory races within one instance, and is reported only if that repeats an effect.
+      race. A row in memory races within one instance, and is reported only if that repeats an effect. Attempts that \
+      only delete a row may race, if no step writes it otherwise.
       """,
     why: """
       Both attempts see the same state and both act on it, so one update is lost or the work is done twice. It takes \
@@ -40,7 +41,7 @@ enum RacingWrite: Rule {
         let canBeStale = design.graph[race.write].row?.isConditional != true && !design.graph.usesMemory(race.write)
         let stale: [AnomalyCode] = canBeStale ? [.stale] : []
         return finding(for: race, design).predicting(stale + (race.effects.isEmpty ? [] : [.dup]))
-          .exempt(if: race.isPrevented || isKeyedFlag(race, design))
+          .exempt(if: race.isPrevented || isKeyedFlag(race, design) || isPlainDelete(race, design))
       }
     }
   }
@@ -65,6 +66,17 @@ enum RacingWrite: Rule {
       // Two attempts can decide differently, and the key of a message only selects a partition.
       return verb.isGroup ? verb.isTransaction || verb.forks || verb.isBlock : !verb.hasSideEffect
     }
+  }
+
+  /// True if the second attempt only deletes a row that is gone, and that nothing creates again.
+  private static func isPlainDelete(_ race: RowRace, _ design: Design) -> Bool {
+    let graph = design.graph
+    guard let row = graph[race.write].row?.declared, graph.rows[row].expires == nil else { return false }
+    let writes = design.guards.writes(of: row)
+    let work = design.index.steps(of: graph[race.write].handler).filter {
+      $0 > race.read && graph[$0].verb.hasSideEffect
+    }
+    return work.allSatisfy(writes.contains) && writes.allSatisfy { graph[$0].row?.change == .set(.missing) }
   }
 
   private static func canOverlap(_ race: RowRace, _ design: Design) -> Bool {

@@ -202,7 +202,9 @@ extension NodeMachine {
     guard let access = graph[step].row else { return out.observe(.effect(effect)) }
     var row = committedRow(at: step, for: lineage)
     // An atomic write is never stale: its guard was tested, and its row lock holds back later writes.
-    let isStale = !access.isAtomic && units[unit].reads.contains { $0.row == row.key && !$0.isToken && isOutdated($0) }
+    // Nor is the delete of a missing row, which overwrites nothing.
+    let canBeStale = !access.isAtomic && (row.state != .missing || access.change != .set(.missing))
+    let isStale = canBeStale && units[unit].reads.contains { $0.row == row.key && !$0.isToken && isOutdated($0) }
     row.apply(access, for: lineage, in: graph)
     if storage(at: step) == .memory { storeInMemory(row, into: &out) } else { commit(row, into: &out) }
     note(RowVersion(row: row.key, version: row.writes), isWrite: true, isDeclared: row.declared != nil, unit)

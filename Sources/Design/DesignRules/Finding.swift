@@ -29,6 +29,8 @@ public struct Finding: Equatable, Sendable {
   public var cannotWork = false
   /// What a handler may do that makes a finding on infrastructure files false, such as "catches every error".
   public var unlessHandler: String?
+  /// The first release that reports it, if the rule itself is older.
+  public var since: String?
   /// Those of the rule's anomalies that this finding predicts; nil for all.
   var anomalies: [AnomalyCode]?
   /// The reason given by the tolerance that accepts the finding; nil if none does.
@@ -61,6 +63,12 @@ public struct Finding: Equatable, Sendable {
   func exempt(if isSound: Bool) -> Finding {
     var finding = self
     finding.isExempt = isSound
+    return finding
+  }
+
+  func reported(since release: String?) -> Finding {
+    var finding = self
+    finding.since = release
     return finding
   }
 

@@ -17,6 +17,8 @@ public struct Diagnostic: Equatable, Codable, Sendable {
   public var because: String?
   /// True if the baseline lists it. An error of the reader is never known, because its file cannot be checked.
   public var isKnown = false
+  /// The first release that reports it, if its code is older.
+  public var since: String?
   /// The position of the search's shortest violation that shows a finding; nil if no run did.
   public var shownBy: Int?
   /// True if it rests on a guessed part of an imported design.

@@ -7,14 +7,14 @@ enum DualWrite: Rule {
   static let guide = RuleGuide(
     code: "HW201", title: "dual write", grade: .error,
     what: """
-      A handler writes to its database and sends a message, and neither is in a `tx` that has both kinds of step. \
-      Durable nodes that resume their runs, transactional nodes, stream jobs, externals and clients are exempt. So is \
-      a handler that writes first, deduplicates the write, and is retried until it is done: by a durable caller that \
-      never gives up, or by a channel with a `dlq` and a `redrive` owner. It must have no branch or condition by which \
-      a retry could skip the message. A polling relay is exempt too: an `every` handler whose only write is its last \
-      step, right after its messages. A status update right before a message is a warning, unless a scan selects that \
-      status. It counts only if a retry would skip the message, or a client, an external or a scan starts the handler. \
-      A client's retries do not count.
+      A handler writes to its database and sends a message, and that message is in no `tx` with a write. Durable nodes \
+      that resume their runs, transactional nodes, stream jobs, externals and clients are exempt. So is a handler that \
+      writes first, deduplicates the write, and is retried until it is done: by a durable caller that never gives up, \
+      or by a channel with a `dlq` and a `redrive` owner. It must have no branch or condition by which a retry could \
+      skip the message. A polling relay is exempt too: an `every` handler whose only write is its last step, right \
+      after its messages. A status update right before a message is a warning, unless a scan selects that status. It \
+      counts only if a retry would skip the message, or a client, an external or a scan starts the handler. A client's \
+      retries do not count.
       """,
     onPlatform: .init(
       what: """
@@ -63,23 +63,27 @@ enum DualWrite: Rule {
 
   /// Of a handler with thousands of steps only the first ones are compared with each other.
   private static let most = 24
+  /// Earlier releases overlooked a message beside a `tx` that has another one.
+  private static let besideOutboxSince = "0.7.0"
 
   static func findings(in design: Design) -> [Finding] { findings(in: design) { _ in true } }
 
   private static func findings(in design: Design, counting counts: (StepID) -> Bool) -> [Finding] {
     let recovery = ForwardRecovery(design)
-    return design.graph.handlerIDs.compactMap { handler in
+    return design.graph.handlerIDs.flatMap { handler -> [Finding] in
       let node = design.node(of: handler)
       switch node.kind {
-      case .stream, .external, .client: return nil
+      case .stream, .external, .client: return []
       case .service, .function, .agent: break
       }
-      guard !node.resumesRuns, node.work != .transactional else { return nil }
-      guard let found = finding(in: handler, of: node, design, counts) else {
-        return statusFinding(in: handler, of: node, design)
-      }
-      return found.predicting([.partial])
-        .exempt(if: recovery.completes(handler) && isSafeToRepeat(handler, design) || isRelay(handler, design))
+      guard !node.resumesRuns, node.work != .transactional else { return [] }
+      let pairs = findings(in: handler, of: node, design, counts)
+      let status = statusFinding(in: handler, of: node, design)
+      guard let found = pairs.first else { return [status].compactMap(\.self) }
+      let isSound = recovery.completes(handler) && isSafeToRepeat(handler, design) || isRelay(handler, design)
+      // A baseline may list the status update from before the other finding was reported.
+      let former = pairs[0].since != nil && status?.since == nil ? status : nil
+      return [former, found.predicting([.partial]).exempt(if: isSound)].compactMap(\.self)
     }
   }
 
@@ -88,10 +92,11 @@ enum DualWrite: Rule {
     let graph = design.graph
     let steps = design.index.forwardSteps(of: handler)
     for write in steps.filter({ graph[$0].isTransition && design.isWrite($0) }).prefix(most) {
-      let next = steps.first { $0 > write && graph[$0].verb.hasSideEffect && design.index.precedes(write, $0) }
+      let later = steps.filter { $0 > write && graph[$0].verb.hasSideEffect && design.index.precedes(write, $0) }
+      let next = later.first { !graph[$0].isMessage || !design.guards.commitTogether(write, $0) }
       guard let message = next, let channel = graph[message].verb.output.map({ graph[$0].name }),
         let declared = graph[write].row?.declared, case .set(let state) = graph[write].row?.change,
-        !design.guards.commitTogether(write, message),
+        design.index[message].transaction == nil || next == later.first,
         canLose(message, after: write, setting: state, design)
       else { continue }
       let row = graph[graph.rows[declared].name]
@@ -99,7 +104,7 @@ enum DualWrite: Rule {
         node.name, "`\(row)` and `\(channel)` are committed in two steps; a crash between them leaves only one",
         at: .step(write), names: [row, channel, "\(row)=\(graph.rows[declared].name(of: state))"],
         related: [.init(.step(message), "the message is never sent if `\(node.name)` crashes here")], grade: .warning
-      ).predicting([.stuck, .state, .lost, .partial])
+      ).predicting([.stuck, .state, .lost, .partial]).reported(since: next == later.first ? nil : besideOutboxSince)
     }
     return nil
   }
@@ -133,8 +138,11 @@ enum DualWrite: Rule {
   /// True if a retry repeats no write, and no message can reach its consumer before a write.
   private static func isSafeToRepeat(_ handler: HandlerID, _ design: Design) -> Bool {
     let steps = design.index.steps(of: handler)
-    return steps.filter(design.isWrite).allSatisfy(design.isRecognised)
-      && !steps.drop { !design.graph[$0].isMessage }.contains(where: design.isWrite)
+    let writes = steps.filter(design.isWrite)
+    return writes.allSatisfy(design.isRecognised)
+      && steps.filter { design.graph[$0].isMessage }.allSatisfy { message in
+        writes.allSatisfy { $0 < message || design.guards.commitTogether($0, message) }
+      }
   }
 
   static func findings(onPlatform imported: ImportedDesign) -> [Finding] {
@@ -155,29 +163,36 @@ enum DualWrite: Rule {
     }
   }
 
-  private static func finding(in handler: HandlerID, of node: Node, _ design: Design, _ counts: (StepID) -> Bool)
-    -> Finding?
+  /// One for each write and each message that commits without any write.
+  private static func findings(in handler: HandlerID, of node: Node, _ design: Design, _ counts: (StepID) -> Bool)
+    -> [Finding]
   {
     let steps = design.index.forwardSteps(of: handler)
     let writes = steps.filter { design.isWrite($0) && !design.graph[$0].isTransition && counts($0) }
     let messages = steps.filter { design.graph[$0].isMessage }
-    // What is committed with a partner of the other kind has what it needs.
     let tiedWrites = Set(steps.filter(design.isWrite).compactMap { design.index[$0].transaction })
     let tiedMessages = Set(messages.compactMap { design.index[$0].transaction })
     let looseMessages = messages.filter { design.index[$0].transaction.map { !tiedWrites.contains($0) } ?? true }
     let looseWrites = writes.filter { design.index[$0].transaction.map { !tiedMessages.contains($0) } ?? true }
-    // The event that a platform makes of a write does nothing for a message that the function sends itself.
-    for write in (design.graph.isOnPlatform ? writes : looseWrites).prefix(most) {
-      guard let message = looseMessages.prefix(most).first(where: { design.canBothRun(write, $0) }),
-        let row = design.effectName(of: write), let channel = design.effectName(of: message)
-      else { continue }
-      let (first, second) = write < message ? (write, message) : (message, write)
-      let loss = second == message ? "the message is never sent" : "the message reports a write that never happens"
-      return Finding(
-        node.name, "`\(row)` and `\(channel)` are committed in two steps; a crash between them leaves only one",
-        at: .step(first), names: [row, channel],
-        related: [.init(.step(second), "\(loss) if `\(node.name)` crashes here")], fix: node.adviceToResume)
+    func findings(of writes: [StepID], since: String?) -> [Finding] {
+      writes.prefix(most).flatMap { write in
+        looseMessages.prefix(most).filter { design.canBothRun(write, $0) }
+          .compactMap { finding(write, $0, of: node, design)?.reported(since: since) }
+      }
     }
-    return nil
+    // Earlier releases already knew that a platform's change event does nothing for a function's own message.
+    if design.graph.isOnPlatform { return findings(of: writes, since: nil) }
+    return findings(of: looseWrites, since: nil)
+      + findings(of: writes.filter { !looseWrites.contains($0) }, since: besideOutboxSince)
+  }
+
+  private static func finding(_ write: StepID, _ message: StepID, of node: Node, _ design: Design) -> Finding? {
+    guard let row = design.effectName(of: write), let channel = design.effectName(of: message) else { return nil }
+    let (first, second) = write < message ? (write, message) : (message, write)
+    let loss = second == message ? "the message is never sent" : "the message reports a write that never happens"
+    return Finding(
+      node.name, "`\(row)` and `\(channel)` are committed in two steps; a crash between them leaves only one",
+      at: .step(first), names: [row, channel],
+      related: [.init(.step(second), "\(loss) if `\(node.name)` crashes here")], fix: node.adviceToResume)
   }
 }

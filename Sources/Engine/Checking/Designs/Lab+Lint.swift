@@ -92,6 +92,7 @@ extension Diagnostic {
       names: finding.names, message: finding.message, hint: finding.fix,
       span: lines.span(sources.span(of: finding.place)))
     because = finding.because
+    since = finding.since
     related = finding.related.map { .init(span: lines.span(sources.span(of: $0.place)), message: $0.message) }
   }
 

@@ -13,7 +13,7 @@ enum Releases {
 
   /// The first release that reports it; nil if all do.
   static func since(_ diagnostic: Diagnostic) -> String? {
-    codes.first { $0.value.contains(diagnostic.code) }?.key
+    diagnostic.since ?? codes.first { $0.value.contains(diagnostic.code) }?.key
   }
 
   /// The first release whose search makes a run with these faults; nil if that is not known.

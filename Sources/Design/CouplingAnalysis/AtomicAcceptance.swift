@@ -142,8 +142,9 @@ struct AtomicAcceptance {
   /// What the step itself does, apart from its blocks.
   private mutating func paths(afterChangeOf step: StepID, from start: Paths, inTransaction: Bool) -> Paths {
     let verb = graph[step].verb
-    guard verb.hasSideEffect, !graph.usesMemory(step) else { return start }
-    var change: Paths = verb.output != nil ? .sent : .written
+    // A write that makes a sweep send a message stands for that message.
+    guard verb.hasSideEffect, !graph.usesMemory(step), wiring.sweeps.mark(for: step) == nil else { return start }
+    var change: Paths = verb.output != nil || wiring.sweeps.isMark(step) ? .sent : .written
     if case .call(let call) = verb, !graph[call.handler].steps.isEmpty {
       let callee = paths(through: call.handler)
       if callee.changesNothing { return start }

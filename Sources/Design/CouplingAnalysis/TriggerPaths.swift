@@ -101,8 +101,9 @@ struct TriggerPaths: Sendable {
     switch trigger {
     case .cron, .start: true
     case .channel(let channel):
-      !Consumption(of: channel, by: handler, in: graph).returnsAfterCrash
-        || wiring.skipsDuringOutage(handler, reading: channel)
+      !wiring.sweeps.resends(channel)
+        && (!Consumption(of: channel, by: handler, in: graph).returnsAfterCrash
+          || wiring.skipsDuringOutage(handler, reading: channel))
     case .rpc, .every, .boot, .scan: false
     }
   }

@@ -37,6 +37,7 @@ public struct Wiring: Sendable {
   public let index: GraphIndex
   public let protections: Protections
   public var guards: RowGuards { protections.guards }
+  public let sweeps: Sweeps
   /// Every call, in the order of the file.
   public let calls: [WiredCall]
   private let callsByCaller: [HandlerID: [WiredCall]]
@@ -54,6 +55,7 @@ public struct Wiring: Sendable {
     self.graph = graph
     let index = GraphIndex(graph)
     protections = Protections(index)
+    sweeps = Sweeps(index, protections)
     self.index = index
     calls = Self.calls(in: index)
     callsByCaller = Dictionary(grouping: calls, by: \.caller)

@@ -18,6 +18,7 @@ struct Design: Sendable {
   }
 
   var guards: RowGuards { coupling.wiring.guards }
+  var sweeps: Sweeps { coupling.wiring.sweeps }
 
   func node(of step: StepID) -> Node { graph[graph[graph[step].handler].node] }
   func node(of handler: HandlerID) -> Node { graph[graph[handler].node] }

@@ -79,6 +79,17 @@ public struct Finding: Equatable, Sendable {
   }
 }
 
+extension [Finding] {
+  /// Of candidates for a rule's one finding about a subject: the first that is not exempt, or else the first.
+  ///
+  /// It keeps the names of the first, so that the waiver which earlier releases asked for still covers it.
+  var firstOpen: Finding? {
+    guard var open = first(where: { !$0.isExempt }) else { return first }
+    if self[0].isExempt { open.names = (open.names + self[0].names).withoutRepeats }
+    return open
+  }
+}
+
 /// The part of a design that a finding points at. `SourceMap` resolves it to a line and column.
 public enum Place: Hashable, Sendable {
   /// The node's name, or the value of one of its keys.

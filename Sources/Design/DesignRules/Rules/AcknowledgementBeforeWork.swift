@@ -7,8 +7,8 @@ enum AcknowledgementBeforeWork: Rule {
   static let guide = RuleGuide(
     code: "HW102", title: "acknowledged before the work", grade: .error,
     what: """
-      A node consumes a queue or topic with `ack: before`, `fetch` or `poll`, and then has an effect or makes a \
-      call. Durable nodes are exempt.
+      A node consumes a queue or topic with `ack: before`, `fetch` or `poll`, and then has an effect or makes a call. \
+      Durable nodes are exempt, and so is a reader whose lost messages a sweep sends again.
       """,
     why: """
       A queue redelivers only messages that are not acknowledged. If the consumer acknowledges first, a crash loses \
@@ -44,19 +44,20 @@ enum AcknowledgementBeforeWork: Rule {
       let node = graph[id]
       // A durable node has the trigger in its journal by then.
       guard node.acknowledgement.isEarly, node.work != .durable else { return nil }
-      for handler in node.handlers {
+      return node.handlers.compactMap { handler -> Finding? in
         let channels = graph[handler].channels
-        guard let channel = channels.first, let work = design.index.steps(of: handler).first(where: design.bearsWork)
-        else { continue }
+        let unswept = channels.first { !design.sweeps.resends($0) }
+        guard let channel = unswept ?? channels.first,
+          let work = design.index.steps(of: handler).first(where: design.bearsWork)
+        else { return nil }
         let hasParts = node.handlers.contains { design.index.steps(of: $0).count(where: design.bearsWork) > 1 }
         return Finding(
           node.name,
           "`\(node.name)` acknowledges `\(graph[channel].name)` first, so a crash loses the remaining work",
           at: .node(id, key: "ack"), names: [graph[channel].name],
           related: [.init(.step(work), "a crash can skip this step, and nothing retries it")]
-        ).predicting(hasParts ? [.lost, .partial] : [.lost])
-      }
-      return nil
+        ).predicting(hasParts ? [.lost, .partial] : [.lost]).exempt(if: unswept == nil)
+      }.firstOpen
     }
   }
 }

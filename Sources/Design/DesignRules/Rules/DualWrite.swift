@@ -14,7 +14,7 @@ enum DualWrite: Rule {
       skip the message. A polling relay is exempt too: an `every` handler whose only write is its last step, right \
       after its messages. A status update right before a message is a warning, unless a scan selects that status. It \
       counts only if a retry would skip the message, or a client, an external or a scan starts the handler. A client's \
-      retries do not count.
+      retries do not count. A message is exempt if the write commits a state in which a sweep sends it.
       """,
     onPlatform: .init(
       what: """
@@ -79,11 +79,11 @@ enum DualWrite: Rule {
       guard !node.resumesRuns, node.work != .transactional else { return [] }
       let pairs = findings(in: handler, of: node, design, counts)
       let status = statusFinding(in: handler, of: node, design)
-      guard let found = pairs.first else { return [status].compactMap(\.self) }
+      guard let found = pairs.firstOpen else { return [status].compactMap(\.self) }
       let isSound = recovery.completes(handler) && isSafeToRepeat(handler, design) || isRelay(handler, design)
       // A baseline may list the status update from before the other finding was reported.
       let former = pairs[0].since != nil && status?.since == nil ? status : nil
-      return [former, found.predicting([.partial]).exempt(if: isSound)].compactMap(\.self)
+      return [former, found.predicting([.partial]).exempt(if: isSound || found.isExempt)].compactMap(\.self)
     }
   }
 
@@ -193,6 +193,7 @@ enum DualWrite: Rule {
     return Finding(
       node.name, "`\(row)` and `\(channel)` are committed in two steps; a crash between them leaves only one",
       at: .step(first), names: [row, channel],
-      related: [.init(.step(second), "\(loss) if `\(node.name)` crashes here")], fix: node.adviceToResume)
+      related: [.init(.step(second), "\(loss) if `\(node.name)` crashes here")], fix: node.adviceToResume
+    ).exempt(if: design.sweeps.resends(message, after: write))
   }
 }

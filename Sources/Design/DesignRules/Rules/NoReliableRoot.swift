@@ -12,7 +12,8 @@ enum NoReliableRoot: Rule {
       asked of each path through the handler's branches: it changes nothing, or has one such commit before any \
       `reply`. A call counts as what its callee does. Client retries do not count, because the client can go away. Nor \
       does a node with `on_restart: abandon`, a reader that acknowledges first or skips a record when its call fails, \
-      or a trigger before a one-way call.
+      or a trigger before a one-way call. A row whose message a sweep sends again is as good as that message, and a \
+      reliable trigger for its reader.
       """,
     why: """
       If the process crashes, the request existed only in its memory, and the user may have closed the page. Nothing \
@@ -70,10 +71,12 @@ enum NoReliableRoot: Rule {
     ]
   }
 
-  /// Up to 0.6.0, the rule saw no commit behind a branch or beside a call. Those waivers must not become findings.
+  /// Up to 0.6.0, the rule saw no sweep, and no commit behind a branch or beside a call. Those waivers must not become
+  /// findings.
   private static func findingsOfRelease6(in design: Design) -> [Finding] {
     let graph = design.graph
     return design.coupling.roots.effects.filter { effect in
+      if case .channel(let channel) = effect.root { return design.sweeps.resends(channel) }
       guard case .atomicAcceptance(let handler) = effect.root else { return false }
       let steps = graph.withRowBranches(graph[handler].steps)
       return steps.count { graph[$0].verb.hasSideEffect || graph[$0].verb.isGroup } > 1

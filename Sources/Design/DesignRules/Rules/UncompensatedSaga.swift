@@ -10,9 +10,10 @@ enum UncompensatedSaga: Rule {
       An `all_or_none` group spans several nodes, and one member has no `undo` or `compensated_by` entry although a \
       later step can fail. A call or effect that a durable node retries forever, or pauses at, cannot fail. Nor can \
       the consumer of a channel with a `dlq` and a `redrive` owner, if nothing from there on can refuse, skip or drop \
-      the work, and the message is sent from an outbox or by another such consumer. A warning is given where a durable \
-      saga gives up on a call that can still succeed: the call has no `undo`, or no step `cancels` its effect. A \
-      `within` and `busy: replace` can end any run, and an error that `on_error` catches is no failure.
+      the work, and the message is sent from an outbox or by another such consumer. Nor can a consumer whose work a \
+      sweep repeats until it succeeds, if the member commits the state that the sweep selects. A warning is given \
+      where a durable saga gives up on a call that can still succeed: the call has no `undo`, or no step `cancels` its \
+      effect. A `within` and `busy: replace` can end any run, and an error that `on_error` catches is no failure.
       """,
     why: """
       No transaction spans two services. When the third step fails, the first two have already happened: the card is \
@@ -119,7 +120,7 @@ private struct SagaPaths {
       let apart = following.filter { design.index[$0].transaction == nil || !isCommitted($0, with: step) }
       if !completes(handler), let failure = apart.first(where: canFail) { return failure }
       let together = design.index.steps(of: handler).filter { $0 != step && isCommitted($0, with: step) }
-      for message in together + following {
+      for message in together + following where recovery == nil || !design.sweeps.finishes(message, after: step) {
         let isSent = together.contains(message) || recovery?.completes(handler) == true
         if let failure = lostReader(of: message, isSent: isSent) { return failure }
       }

@@ -1,3 +1,4 @@
+import CouplingAnalysis
 import Documents
 import GraphFile
 import Primitives
@@ -10,7 +11,8 @@ enum UnreplicatedTrigger: Rule {
     what: """
       A core node's input channel or journal uses a log that can lose acknowledged records: `acks` other than `all`, \
       fewer than 2 replicas, `min_isr`, `ack_quorum` or `min_copies` below 2, `unclean_election: true`, `elr: false`, \
-      or anything under `weaken`. It is a warning if the log is the default of a replicated `product`.
+      or anything under `weaken`. It is a warning if the log is the default of a replicated `product`. A channel whose \
+      lost messages a sweep sends again is exempt.
       """,
     onPlatform: .init(
       what: "Applies without `expect`, to channels with a consumer, such as a queue on a single broker.",
@@ -61,8 +63,8 @@ enum UnreplicatedTrigger: Rule {
         design.index.recipients(of: id).contains(where: { graph.isOnPlatform || design.index.isCore(graph[$0].node) })
       else { return [] }
       return weaknesses(of: log, under: channel.name, in: ["channels", channel.name, "log"]).map { finding in
+        var finding = finding.exempt(if: design.sweeps.resends(id))
         guard let product = channel.product else { return finding }
-        var finding = finding
         // A replicated cluster usually has its quorums set too, so those of the entry are only a guess.
         if !channel.statesLog, channel.log?.layout.fronts.count ?? 1 > 1 { finding.grade = .warning }
         finding.fix =

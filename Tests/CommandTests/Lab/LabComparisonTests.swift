@@ -112,4 +112,18 @@ import Testing
     try gallery.press("/checkout/sync", until: "KNOWN to fail")
     gallery.expect("you operate")
   }
+
+  @Test func bothViewsGiveARequestTheSameTime() throws {
+    let lab = try checkout(["--scenario", "payment-dies-after-charging"], until: "Why ")
+    try lab.press("G", until: "is told ok after")
+    let wait = try #require(lab.screen.text.matches(of: /is told ok after (\d+ms)/).last).1
+    try lab.press("VVV", until: "was answered in \(wait)")
+  }
+
+  @Test func designsThatEndAlikeSaySoBeforeWhatOnlyOneHas() throws {
+    try folder.write("wider.yaml", Self.shop.replacing("nodes:\n", with: "channels: {spare: {kind: queue}}\nnodes:\n"))
+    let lab = try lab()
+    try lab.press("=", until: "wider.yaml")
+    try lab.press("1", until: "the two end alike in what was tried; only one design has spare")
+  }
 }

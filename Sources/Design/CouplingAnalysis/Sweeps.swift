@@ -76,9 +76,16 @@ private struct SweptChannel: Sendable {
       guard graph[write].handler == reader, case .set(let state) = graph[write].row?.change else { return false }
       return !due.contains(state)
     }
-    let others = guards.states(of: row, from: sentIn.withoutRepeats) { !closing.contains($0) }
-      .filter { !due.contains($0) }
-    guard !closing.isEmpty, closing.allSatisfy(followsAllWork), others.allSatisfy(skipsAllWork) else { return nil }
+    let reached = guards.states(of: row, from: sentIn.withoutRepeats) { !closing.contains($0) }
+    let others = reached.filter { !due.contains($0) }
+    let withdrawing = guards.writes(of: row).filter { write in
+      !closing.contains(write)
+        && reached.filter(due.contains).compactMap { guards.state(after: write, from: $0) }.contains(
+          where: others.contains)
+    }
+    guard !closing.isEmpty, closing.allSatisfy(followsAllWork), others.allSatisfy(skipsAllWork),
+      withdrawing.allSatisfy(letsSweepGoFirst)
+    else { return nil }
     neverGivesUp = others.isEmpty && failsUnlessDone
   }
 
@@ -151,6 +158,22 @@ private struct SweptChannel: Sendable {
       }
     }
     return state
+  }
+
+  /// False for a write that withdraws the work in the normal course of things: that of a sender, or of a timer which
+  /// can come before the sweep.
+  private func letsSweepGoFirst(_ write: StepID) -> Bool {
+    let handler = graph[write].handler
+    let senders = index.publishers(to: channel).map { graph[$0].handler }
+    guard !senders.contains(handler) else { return false }
+    let timers = graph.handlerIDs.filter { graph[$0].isFiredByTimer }
+    guard index.handlers(below: timers.map(\.index)).contains(handler) else { return true }
+    let selection = graph.scan(of: handler).flatMap { graph[$0].row }
+    let age = max(graph[write].row?.older ?? .zero, (selection?.declared == row ? selection?.older : nil) ?? .zero)
+    return senders.compactMap(graph.scan(of:)).allSatisfy { scan in
+      let period = graph[graph[scan].handler].triggers.compactMap(\.period).min() ?? .zero
+      return (graph[scan].row?.older ?? .zero) + period < age
+    }
   }
 
   private func isCertain(_ step: StepID) -> Bool { index[step].isCertain && index[step].event == nil }

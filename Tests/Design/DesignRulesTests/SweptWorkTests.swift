@@ -64,4 +64,20 @@ import Testing
       .filter { $0.code == "HW201" }
     #expect(found.map(\.because) == ["old"] && found.allSatisfy { $0.message.contains("`mails`") })
   }
+
+  @Test(arguments: ["HW102", "HW105"]) func `work may be withdrawn only after the sweep has had its turn`(code: String)
+    throws
+  {
+    let hold = "{write: hook, from: [due], to: held, else: []}"
+    let design = Self.design
+      .replacing("[{call: erp", with: "[{read: hook, is: {held: [{stop: withdrawn}]}}, {call: erp")
+      .replacing(
+        "  erp: {", with: "  reaper: {trigger: every 5m, do: [{scan: hook, older: 6h, do: [\(hold)]}]}\n  erp: {")
+    let twins = RuleTwins(code: code, design: design)
+    try twins.expectSound()
+    try twins.expectFinding(afterEach: [
+      "older: 6h": "older: 35m", "do: [{send: hooks}]": "do: [{send: hooks}, \(hold)]",
+      "]}, {send: hooks}": "]}, {send: hooks}, \(hold)",
+    ])
+  }
 }

@@ -228,7 +228,7 @@ struct Gaps {
     for step in catalogue.stepsLeadingToEffects[work.unit.handler.index] {
       if catalogue.values.itemSteps[step.index].isEmpty {
         guard !done.contains(step) else { continue }
-        let hasMovedRow = graph[step].isTransition && ledger.rows.has(position, step, .wrote)
+        let hasMovedRow = graph[step].isTransition && ledger.rows.hasWritten(position, at: step)
         if !hasMovedRow { addGap(at: step, in: position, item: nil) }
       } else {
         for item in evidence.items(owing: step, in: position)
@@ -329,11 +329,10 @@ struct Gaps {
     let lineage = Lineage(root: ledger.works[work].unit.root, items: gap.items)
     let confused = gap.effects.elements.filter { name in
       guard !evidence.isApplied(name, for: lineage) else { return false }
-      if gap.state.isCaught, ledger.works[work].isFinished {
-        return evidence.isCutOffByCoarseRow(step, for: name, in: work, item: gap.items)
+      guard reason != .skipped else {
+        return evidence.blame(for: name, at: step, in: work, item: gap.items, isHandled: gap.state == .handled)
+          == .otherValue
       }
-      if gap.state.isCaught { return evidence.isRefusedByCoarseRow(of: work, for: name, by: gap.work) }
-      if reason == .skipped { return evidence.isRowTooCoarse(before: step, for: name, in: work, item: gap.items) }
       return evidence.isKeyTooCoarse(at: step, for: name, lineage, isSharedOnPurpose: gap.state == .superseded)
     }
     splitOff(confused, as: reason, from: &gap, at: step, in: work)

@@ -20,7 +20,10 @@ extension Evidence {
       catcher == step || hasFailed || !isOffPath(step, in: position, item: item)
     {
       if ledger.root(work.unit.root)?.work == position, isOutside(work.unit.handler) { return .told }
-      if meetsOwnClaim(at: catcher, in: position, of: position, item: item) { return .lost }
+      let callees = failedCalls(at: step, in: work).flatMap { ledger.calls[$0].callees }
+      if metOwnClaim(before: step, in: position, item: item) || callees.contains(where: hasFailedAtOwnClaim) {
+        return .lost
+      }
       return state(afterFallbackOf: catcher, in: work)
     }
     if graph[step].verb.output != nil, catalogue.hasEnded(step, in: work) {
@@ -56,9 +59,7 @@ extension Evidence {
     let steps = catalogue.index.steps(of: work.unit.handler)
     // An earlier attempt of its own may have committed the transaction, and lost the step.
     let mayHaveCommitted = work.begun.contains(step) && !isRolledBack(step, in: position)
-    if mayHaveCommitted || steps.contains(where: { meetsOwnClaim(at: $0, in: position, of: position) }) {
-      return false
-    }
+    if mayHaveCommitted || metOwnClaim(before: step, in: position, item: item) { return false }
     if graph[work.unit.node].work == .transactional, work.ended.isEmpty { return true }
     return steps.contains { transaction in
       guard transaction < step, graph[transaction].verb.isTransaction, work.ended.contains(transaction) else {
@@ -77,7 +78,7 @@ extension Evidence {
     return work.begun.elements.contains { write in
       guard graph.isLastingTransition(write), catalogue.index[write].transaction == transaction else { return false }
       let isSkipped = work.rare.outdated.contains(write) || work.rare.recognised.contains(write)
-      return catalogue.index.precedes(write, step) && !isSkipped && !ledger.rows.has(position, write, .wrote)
+      return catalogue.index.precedes(write, step) && !isSkipped && !ledger.rows.hasWritten(position, at: write)
     }
   }
 
@@ -152,49 +153,31 @@ extension Evidence {
   /// True for a client or an external system, whose own failures the design cannot fix.
   func isOutside(_ handler: HandlerID) -> Bool { [.client, .external].contains(graph[graph[handler].node].kind) }
 
-  /// True if the work took another branch, or stopped before the step, and not because of a misleading row.
-  ///
-  /// - Parameter isMisleading: for a test of a row, whether it misleads in another way than by the work's own claim.
-  func isOffPath(
-    _ step: StepID, in position: Int, item: ItemPath? = nil, unless isMisleading: (StepID) -> Bool = { _ in false }
-  ) -> Bool {
+  /// True if the work took another branch, or stopped before the step, and not because of its own claim.
+  func isOffPath(_ step: StepID, in position: Int, item: ItemPath? = nil) -> Bool {
     let work = record(of: position, item: item)
-    func isOwnClaim(_ test: StepID) -> Bool { meetsOwnClaim(at: test, in: position, of: position, item: item) }
-    let isDeclined = catalogue.nestings[step.index].contains { inner in
-      guard let parent = graph[inner].parent else { return false }
+    var isPassedOver = catalogue.index.steps(of: work.unit.handler).contains {
+      $0 < step && graph[$0].verb.isStop && work.begun.contains($0)
+    }
+    for inner in catalogue.nestings[step.index] {
+      guard let parent = graph[inner].parent else { continue }
       guard let branch = catalogue.index[inner].branch else {
         // Steps of a fallback that ran are on the path, and the error of a block around them can cut them off.
-        if work.begun.contains(inner), catalogue.catchingBlock(around: step, in: work) != nil { return false }
-        return catalogue.index[inner].role != .forward && !hasLeftFallback(at: inner, in: position, item: item)
-      }
-      if graph[parent].writesRow { return !work.rare.outdated.contains(parent) }
-      guard graph[parent].readsRow else {
-        return decisions(at: parent, before: step, in: work).contains { decision in
-          guard decision.option != branch else { return false }
-          guard graph[parent].verb.callee != nil, catalogue.canFollowClaim(arm: branch, of: parent) else { return true }
-          return catalogue.canFollowClaim(arm: decision.option, of: parent)
-            || !isOwnClaim(parent) && !isMisleading(parent)
+        if work.begun.contains(inner), catalogue.catchingBlock(around: step, in: work) != nil { continue }
+        if catalogue.index[inner].role != .forward, !hasLeftFallback(at: inner, in: position, item: item) {
+          return true
         }
+        continue
       }
-      let branches = graph[parent].row?.branches.indices ?? 0..<0
-      return branches.contains { other in
-        other != branch && hasTaken(branch: other, at: parent, in: position, item: item)
-          && (other == 1 || !isOwnClaim(parent)) && !isMisleading(parent)
+      if graph[parent].writesRow {
+        if !work.rare.outdated.contains(parent) { return true }
+      } else if work.rare.forks.contains(where: { $0.branch.step == parent && $0.branch.option != branch })
+        || decisions(at: parent, before: step, in: work).contains(where: { $0.option != branch })
+      {
+        isPassedOver = true
       }
     }
-    return isDeclined
-      || catalogue.index.steps(of: work.unit.handler).contains { stop in
-        guard stop < step, graph[stop].verb.isStop, work.begun.contains(stop) else { return false }
-        return !catalogue.nestings[stop.index].contains { inner in
-          guard let test = graph[inner].parent, catalogue.index.block(around: inner)?.kind != .body else {
-            return false
-          }
-          if let arm = catalogue.index[inner].branch, catalogue.canFollowClaim(arm: arm, of: test) { return false }
-          if graph[test].row?.missing.contains(inner) != true, isOwnClaim(test) { return true }
-          // A test around both the `stop` and the step has not decided between them.
-          return isMisleading(test) && !graph.blocks(around: step).contains { $0.steps.contains(inner) }
-        }
-      }
+    return isPassedOver && !metOwnClaim(before: step, in: position, item: item)
   }
 
   /// The decisions that can have led the work past the step. Attempts can overlap, so any may be that of the one that
@@ -214,78 +197,11 @@ extension Evidence {
         guard catalogue.index[inner].role == .fallback, let call = graph[inner].parent else { return false }
         let work = record(of: position, item: item)
         return hasFallenBack(from: call, work.begun) && failedCalls(at: call, in: work).isEmpty
-          && !work.hasCaughtError(in: call)
-          && meetsOwnClaim(at: call, in: position, of: position, item: item)
+          && !work.hasCaughtError(in: call) && metOwnClaim(before: inner, in: position, item: item)
       }
-  }
-
-  /// True if this read, conditional write, call or block met a row that an earlier attempt of `owner` had written.
-  func meetsOwnClaim(at step: StepID, in position: Int, of owner: Int, item: ItemPath? = nil) -> Bool {
-    let work = record(of: position, item: item)
-    guard let row = graph[step].rowName else {
-      if graph[step].verb.isBlock {
-        return catalogue.hasRows
-          && work.begun.elements.contains {
-            graph.bodies(around: $0).first == step && meetsOwnClaim(at: $0, in: position, of: owner, item: item)
-          }
-      }
-      guard graph[step].verb.callee != nil else { return false }
-      return calls(of: work).flatMap { ledger.calls[$0].step == step ? ledger.calls[$0].callees : PositionList() }
-        .contains {
-          callee in
-          callee > position && catalogue.hasRows
-            && catalogue.index.steps(of: ledger.works[callee].unit.handler).contains {
-              meetsOwnClaim(at: $0, in: callee, of: owner)
-            }
-        }
-    }
-    if let declared = graph[step].row?.declared {
-      return isMisledByOwnClaim(at: step, in: position, on: declared, item: work.unit.items)
-    }
-    let isRead = graph[step].readsRow
-    guard isRead ? ledger.rows.has(position, step, .found) : work.rare.outdated.contains(step) else {
-      return false
-    }
-    let handler = ledger.works[owner].unit.handler
-    let claims = effects(named: row, under: work.unit.root).filter { claim in
-      let write = ledger.effects[claim]
-      return graph[write.step].rowName == row && !graph.areSiblings(write.identity.items, work.unit.items.positions)
-    }
-    // A retry that another call or record carries is new work, and the attempt that it replaces has failed.
-    let isRetry = claims.flatMap { ledger.effects[$0].works }.flatMap(callers).contains { other in
-      let earlier = ledger.works[other]
-      return other != owner && earlier.unit.handler == handler && !isUnfinishedRun(earlier)
-        && (!earlier.isFinished || earlier.calls.contains { ledger.calls[$0].hasFailed })
-    }
-    guard !isRead || ledger.rows.has(position, step, .missing) else { return isRetry }
-    // A message may have carried the claim.
-    return isRetry || isRead && !claims.isEmpty && catalogue.reaches(handler, row)
-      || effects(below: owner).contains(where: claims.contains)
   }
 
   private func failedCalls(at step: StepID, in work: WorkRecord) -> [Int] {
     calls(of: work).filter { ledger.calls[$0].step == step && ledger.calls[$0].hasFailed }
-  }
-}
-
-extension EffectCatalogue {
-  /// True if the callee can give the reply of this arm in an attempt that writes its row. Any other reply that it gives
-  /// on finding that row turns the caller away.
-  ///
-  /// - Parameter arm: beyond the arms for the replies that have none.
-  fileprivate func canFollowClaim(arm: Int, of call: StepID) -> Bool {
-    guard hasRows, let callee = graph[call].verb.callee else { return false }
-    let steps = index.forwardSteps(of: callee)
-    let writes = steps.filter { graph[$0].writesRow }
-    let given = steps.compactMap { reply -> String? in
-      guard case .reply(let name) = graph[reply].verb else { return nil }
-      let isRefusal = writes.contains(where: nestings[reply.index].contains)
-      let canFollow = index[reply].isCertain || writes.contains { !index.excludes($0, reply) }
-      return canFollow && !isRefusal ? graph[name] : nil
-    }
-    let arms = branchNames[call.index]
-    return (given.isEmpty ? [NamedAnswer.implicitReply] : given).contains {
-      arms.firstIndex(of: $0) ?? arms.count == arm
-    }
   }
 }

@@ -52,11 +52,8 @@ extension OpenWork {
     let tests = catalogue.nestings[step.index].filter { graph[$0].row != nil || graph[$0].verb.callee != nil }
     if evidence.gaps.shadowPaths(of: position, item: nil).contains(where: { $0.avoids(step) }) { return false }
     return tests.isEmpty
-      || !metClosedRow(position)
-        && !tests.contains {
-          evidence.meetsOwnClaim(at: $0, in: position, of: position)
-            || graph[$0].row != nil && cameTooEarly(position, for: $0)
-        }
+      || !metClosedRow(position) && !evidence.hasFailedAtOwnClaim(position)
+        && !tests.contains { graph[$0].row != nil && cameTooEarly(position, for: $0) }
   }
 
   /// True if other work wrote the row of this step after this work had failed.

@@ -137,7 +137,7 @@ struct OpenWork {
     let writer = graph[write].handler
     let isOthersChoice = writer != handler && !isSweep(writer) && catalogue.index[write].role == .forward
     let hasEnded = graph.expectations.ends.contains { $0.row == declared && $0.states.contains(last.state) }
-    let hasWritten = works.contains { ledger.rows.has($0, first, .wrote) }
+    let hasWritten = works.contains { ledger.rows.hasWritten($0, at: first) }
     return isOthersChoice && hasEnded && !hasWritten && access.states?.contains(last.state) == false
   }
 
@@ -223,7 +223,7 @@ struct OpenWork {
       else { return nil }
       let entries = evidence.history(of: declared, under: row.root, item: gap.items)?.entries ?? []
       let isDone =
-        entries.contains { access.change == .set($0.state) } || works.contains { ledger.rows.has($0, step, .wrote) }
+        entries.contains { access.change == .set($0.state) } || works.contains { ledger.rows.hasWritten($0, at: step) }
       return isDone ? nil : graph.rows[declared].name
     }
   }

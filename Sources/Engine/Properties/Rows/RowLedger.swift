@@ -11,26 +11,6 @@ struct RowLedger: Sendable {
     let at: EventStep
   }
 
-  enum Result {
-    /// A read took this branch, a position in `RowAccess.branches`.
-    case branch(Int)
-    /// A transition was committed.
-    case wrote
-    /// The step met a declared row that the same handler wrote last, for the same trigger, at this step or a later one.
-    case metOwnClaim
-
-    static let found = Result.branch(0)
-    static let missing = Result.branch(1)
-
-    fileprivate var number: Int {
-      switch self {
-      case .wrote: 0
-      case .metOwnClaim: 1
-      case .branch(let branch): 2 + branch
-      }
-    }
-  }
-
   /// The writes that overwrote a row changed since it was read; only the first for each step of each piece of work.
   private(set) var staleWrites: [StaleWrite] = []
   /// The leased locks that are currently held, oldest first. `work` is the holder's index in `WorkLedger.works`.
@@ -41,34 +21,16 @@ struct RowLedger: Sendable {
   private(set) var expired: Set<Int> = []
 
   private(set) var histories = RowHistories()
-  /// What the attempts of each piece of work have met at its steps, packed by `code(…)`. For lookup only.
-  private var results: Set<Int> = []
-  /// An order-independent hash of `results`.
+  var writers = RowWriters()
+  /// The transitions that each piece of work has committed, packed by `code(…)`. For lookup only.
+  private var transitions: Set<Int> = []
+  /// An order-independent hash of `transitions`.
   private var digest: UInt64 = 0
 
-  private static func code(_ work: Int, _ step: StepID, _ result: Result) -> Int {
-    work << 24 | step.index << 8 | result.number
-  }
+  private static func code(_ work: Int, _ step: StepID) -> Int { work << 16 | step.index }
 
-  /// True if some attempt of this work had this result at the step.
-  func has(_ work: Int, _ step: StepID, _ result: Result) -> Bool { results.contains(Self.code(work, step, result)) }
-
-  mutating func note(_ result: Result, at step: StepID, by work: Int) {
-    let code = Self.code(work, step, result)
-    if results.insert(code).inserted { digest &+= UInt64(code).fingerprint }
-  }
-
-  /// The branches that the work has taken at these steps, in the form that `forget` takes.
-  func results(of work: Int, at steps: IdentifierSet<StepID>, in graph: Graph) -> [Int] {
-    let possible = steps.elements.flatMap { step in
-      (graph[step].row?.branches ?? []).indices.map { Self.code(work, step, .branch($0)) }
-    }
-    return possible.filter { results.contains($0) }
-  }
-
-  mutating func forget(results codes: [Int]) {
-    for code in codes where results.remove(code) != nil { digest &-= UInt64(code).fingerprint }
-  }
+  /// True if some attempt of this work has committed the write of a declared row at the step.
+  func hasWritten(_ work: Int, at step: StepID) -> Bool { transitions.contains(Self.code(work, step)) }
 
   mutating func note(_ update: RowUpdate, at step: EventStep, _ catalogue: EffectCatalogue) {
     if update.isExpiry { return histories.noteExpiry(of: update.row, for: update.lineage, catalogue) }
@@ -77,24 +39,14 @@ struct RowLedger: Sendable {
     histories.append(entry, to: update.row, for: update.lineage, catalogue)
   }
 
-  /// - Parameter isEarlierAttempt: whether the work repeats the one at this position.
-  mutating func note(
-    _ event: RowEvent, onDeclared row: Int, by work: Int, at step: EventStep, _ catalogue: EffectCatalogue,
-    isEarlierAttempt: (Int) -> Bool
+  mutating func noteCommit(
+    _ event: RowEvent, of row: Int, by work: Int, at step: EventStep, _ catalogue: EffectCatalogue
   ) {
-    if event.outcome == .wrote {
-      let entry = RowHistory.Entry(
-        state: RowState(raw: event.state), writer: (work, event.step), at: step, items: event.unit.items.positions)
-      histories.append(entry, to: row, for: event.unit.lineage, catalogue)
-      return note(.wrote, at: event.step, by: work)
-    }
-    guard event.outcome == .refused || event.outcome == .found || event.outcome == .missing,
-      let last = histories.history(of: row, for: event.unit.lineage, catalogue)?.last, let writer = last.writer,
-      last.items.agrees(with: event.unit.items.positions),
-      catalogue.graph[writer.step].handler == event.unit.handler, writer.step >= event.step,
-      isEarlierAttempt(writer.work), !catalogue.graph.rows[row].canForget || event.state == last.state.raw
-    else { return }
-    note(.metOwnClaim, at: event.step, by: work)
+    let entry = RowHistory.Entry(
+      state: RowState(raw: event.state), writer: (work, event.step), at: step, items: event.unit.items.positions)
+    histories.append(entry, to: row, for: event.unit.lineage, catalogue)
+    let code = Self.code(work, event.step)
+    if transitions.insert(code).inserted { digest &+= UInt64(code).fingerprint }
   }
 
   mutating func note(_ event: RowEvent, by work: Int, at step: EventStep) {
@@ -113,27 +65,13 @@ struct RowLedger: Sendable {
     if let position = locks.firstIndex(where: { $0.work == work }) { locks.remove(at: position) }
   }
 
-  /// Adds the stale writes, held locks and read results to the state hash; nothing in a design without them.
+  /// Adds the stale writes, held locks and writers to the state hash; nothing in a design without them.
   func feed(into fingerprinter: inout Fingerprinter) {
     for write in staleWrites { fingerprinter.feed(write.work << 16 | write.step.index) }
     for lock in locks { fingerprinter.feed(~lock.work) }
-    if !results.isEmpty { fingerprinter.feed(digest) }
+    if !transitions.isEmpty { fingerprinter.feed(digest) }
+    if writers.digest != 0 { fingerprinter.feed(writers.digest) }
     histories.feed(into: &fingerprinter)
-  }
-}
-
-extension WorkLedger {
-  /// True if `work` can be a further attempt at `writer`, which has the same handler and wrote the row last.
-  func mayRepeat(_ writer: Int, by work: Int, onRow row: Int) -> Bool {
-    guard works[writer].unit.root == works[work].unit.root else { return false }
-    guard let owner = catalogue.graph.rows[row].owner else { return true }
-    // Such a job loses a claim together with the attempt that made it.
-    if catalogue.rows.rewindingJobs.contains(owner) { return false }
-    if writer == work { return true }
-    // The votes of a count and the sides of a join have one trigger and one handler too.
-    let hasFailed =
-      works[writer].failedAt >= 0 || works[writer].isAborted || works[writer].calls.contains { calls[$0].hasFailed }
-    return hasFailed && !catalogue.isStream[owner.index]
   }
 }
 

@@ -120,21 +120,6 @@ extension Evidence {
     }.first
   }
 
-  /// True if the work stopped on the claim of its own earlier attempt, and nobody has closed the row in another way.
-  /// A watchdog that gives the work up has closed it; one that only marks it as done has not.
-  func isMisledByOwnClaim(at step: StepID, in work: Int, on row: Int, item: ItemPath) -> Bool {
-    let unit = ledger.works[work].unit
-    guard ledger.rows.has(work, step, .metOwnClaim), let last = history(of: row, under: unit.root, item: item)?.last
-    else {
-      return false
-    }
-    let isAccepted = graph.expectations.ends.contains { $0.row == row && $0.states.contains(last.state) }
-    let isOwnState = catalogue.index.forwardSteps(of: unit.handler).contains {
-      graph[$0].row?.declared == row && graph[$0].row?.change == .set(last.state)
-    }
-    return !isAccepted || isOwnState || last.writer.map { graph[$0.step].handler } == unit.handler
-  }
-
   /// True for lost work that a scan has made up for: all its effects exist, and its rows have ended as they should.
   func isRepairedByScan(_ anomaly: Anomaly) -> Bool {
     guard anomaly.code == .lost, let handler = anomaly.handler else { return false }

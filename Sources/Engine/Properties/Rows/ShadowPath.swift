@@ -128,9 +128,7 @@ struct ShadowPath {
 
   private func branchesOfWork(at step: StepID, _ access: RowAccess) -> [Int] {
     guard graph[step].readsRow else { return work.rare.outdated.contains(step) ? [0] : [] }
-    return access.branches.indices.filter {
-      evidence.hasTaken(branch: $0, at: step, in: position, item: work.unit.items.positions)
-    }
+    return access.branches.indices.filter { work.hasTaken(Branch(at: step, option: $0)) }
   }
 }
 

@@ -11,14 +11,13 @@ struct UncommittedPaths: Sendable {
     let begun: IdentifierSet<StepID>
     let recognised: [StepID]
     let outdated: [StepID]
-    /// As `RowLedger.results` gives them.
-    let results: [Int]
+    let forks: [Fork]
 
-    init(of work: WorkRecord, results: [Int]) {
+    init(of work: WorkRecord) {
       begun = work.begun
       recognised = work.rare.recognised
       outdated = work.rare.outdated
-      self.results = results
+      forks = work.rare.forks
     }
 
     /// - Parameter lasting: the steps that have acted outside the job, and those around them.
@@ -26,6 +25,7 @@ struct UncommittedPaths: Sendable {
       work.begun = IdentifierSet(begun.elements + lasting)
       work.rare.recognised = recognised
       work.rare.outdated = outdated
+      work.rare.forks = forks
     }
   }
 
@@ -62,7 +62,7 @@ struct UncommittedPaths: Sendable {
       entry.path.begun.feed(into: &fingerprinter)
       fingerprinter.feed(entry.path.recognised)
       fingerprinter.feed(entry.path.outdated)
-      for result in entry.path.results { fingerprinter.feed(result) }
+      for fork in entry.path.forks { fingerprinter.feed(fork) }
     }
   }
 }

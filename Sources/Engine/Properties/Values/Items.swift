@@ -59,6 +59,7 @@ extension Evidence {
     work.ended = IdentifierSet(own(work.ended.elements, .ended))
     work.rare.recognised = own(work.rare.recognised, .recognised)
     work.rare.outdated = own(work.rare.outdated, .outdated)
+    work.rare.forks.removeAll { !$0.items.agrees(with: item) }
     work.rare.decisions = catalogue.index.steps(of: work.unit.handler).flatMap { step -> [Decision] in
       let branches = catalogue.branchNames[step.index]
       guard !branches.isEmpty else { return [] }
@@ -70,14 +71,6 @@ extension Evidence {
       return option.map { [Decision(choose: step, option: $0, turns: [])] } ?? []
     }
     return work
-  }
-
-  /// True if some attempt took this branch of a read, for this item rather than for a sibling.
-  func hasTaken(branch: Int, at read: StepID, in work: Int, item: ItemPath?) -> Bool {
-    guard let item, let level = catalogue.values.levels[read.index], level < item.depth else {
-      return ledger.rows.has(work, read, .branch(branch))
-    }
-    return entry(at: read, in: work, item: item).branches.contains(branch)
   }
 
   /// The calls of a `record`, without those of its item's siblings.

@@ -2,7 +2,7 @@ import MachineContract
 import Primitives
 import ProgressGraph
 
-/// What each item did at each step, and whose write it met at a row. `WorkRecord` merges the items of a piece of work.
+/// What each item did at each step. `WorkRecord` merges the items of a piece of work.
 struct ValueLedger: Sendable {
   struct Facts: OptionSet, Sendable {
     let rawValue: UInt8
@@ -21,10 +21,6 @@ struct ValueLedger: Sendable {
     var facts: Facts = []
     /// The last decision of a `choose`.
     var option: Int?
-    /// The branches that a read took in any attempt, as sorted positions in `RowAccess.branches`.
-    var branches: [Int] = []
-    /// The last other request or item that had written the step's row.
-    var writer: Lineage?
   }
 
   struct Place: Equatable, Fingerprintable, Sendable {
@@ -42,9 +38,7 @@ struct ValueLedger: Sendable {
   static let empty = Boxed(wrappedValue: ValueLedger())
 
   private var entries = LookupTable<Place, Entry>()
-  /// By row, its last two different writers.
-  private var writers = LookupTable<UInt64, (last: Lineage, other: Lineage?)>()
-  /// An order-independent hash of both tables.
+  /// An order-independent hash of `entries`.
   private(set) var digest: UInt64 = 0
 
   subscript(place: Place) -> Entry { entries[place] ?? Entry() }
@@ -89,48 +83,12 @@ struct ValueLedger: Sendable {
     }
   }
 
-  mutating func noteBranch(_ branch: Int, at place: Place) {
-    update(place) { if !$0.branches.contains(branch) { $0.branches = ($0.branches + [branch]).sorted() } }
-  }
-
-  mutating func note(_ event: RowEvent, at place: Place, _ catalogue: EffectCatalogue) {
-    let graph = catalogue.graph
-    guard let access = graph[event.step].row, let name = graph[event.step].rowName else { return }
-    var row = Fingerprinter()
-    row.feed(numbers: name.index, access.declared == nil ? event.unit.node.index : -1)
-    row.feed(catalogue.value(of: access.field, for: event.unit.lineage))
-    let own = Lineage(root: event.unit.root, items: place.items)
-    var other = writers[row.value].flatMap { $0.last == own ? $0.other : $0.last }
-    if event.outcome == .wrote || event.outcome == .staged {
-      let former = writers.updateValue((own, other), forKey: row.value)
-      digest = digest &+ Self.hash(row, own, other) &- Self.hash(row, former?.last, former?.other)
-    } else if event.outcome == .found || event.outcome == .missing || event.outcome == .refused {
-      let isChanged = RowState(raw: event.state) != access.declared.map { graph.rows[$0].initial } ?? .missing
-      // The write may have expired, or been rewound.
-      let canReset = access.declared.map { graph.rows[$0].canForget || graph.storage(ofRow: $0) == .job } ?? false
-      if canReset, !isChanged { return }
-      // No commit explains the state, so a sibling has written it in their common transaction.
-      if writers[row.value] == nil, isChanged, own.items != .none { other = Lineage(root: own.root) }
-      if other != nil { update(place) { $0.writer = other } }
-    }
-  }
-
-  private static func hash(_ start: Fingerprinter, _ writers: Lineage?...) -> UInt64 {
-    var fingerprinter = start
-    for writer in writers {
-      fingerprinter.feed(writer?.root)
-      fingerprinter.feed(writer?.items)
-    }
-    return fingerprinter.value
-  }
-
   private mutating func update(_ place: Place, _ change: (inout Entry) -> Void) {
     func hash(_ entry: Entry) -> UInt64 {
       var fingerprinter = Fingerprinter()
       fingerprinter.feed(place)
       fingerprinter.feed(numbers: Int(entry.facts.rawValue), entry.option ?? -1)
-      for branch in entry.branches { fingerprinter.feed(branch) }
-      return Self.hash(fingerprinter, entry.writer)
+      return fingerprinter.value
     }
     var entry = self[place]
     digest &-= hash(entry)

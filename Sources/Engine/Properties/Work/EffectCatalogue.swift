@@ -48,7 +48,7 @@ package final class EffectCatalogue: @unchecked Sendable {
   /// Indexed by step; nil for a step that is no call.
   let callModes: [(isAwaited: Bool, isReliable: Bool)?]
   /// Indexed by step.
-  let stepFacts: [(isWait: Bool, branchesOnRow: Bool, handlesRefusal: Bool)]
+  let stepFacts: [(isWait: Bool, handlesRefusal: Bool)]
   /// The keys that differ on every attempt.
   let freshKeys: IdentifierSet<NameID>
   /// `Sometimes.all`, which every verdict needs.
@@ -81,6 +81,8 @@ package final class EffectCatalogue: @unchecked Sendable {
   private(set) var sharing: [EffectSharing?] = []
   let rows: RowCatalogue
   let values: ValueCatalogue
+  /// Nil if no step tests or scans a row: work then leaves a step out only by a decision or an error.
+  let paths: HandlerPaths?
   let terms: TermCatalogue
   let signalLinks: [SignalLink]
   /// True with a block that is not plain, a `within`, arms, a wait `from: outside` or `busy`.
@@ -116,7 +118,7 @@ package final class EffectCatalogue: @unchecked Sendable {
     callModes = graph.steps.map { if case .call(let call) = $0.verb { (call.isAwaited, call.isReliable) } else { nil } }
     stepFacts = graph.steps.map { step in
       let isWait = if case .wait = step.verb { true } else { false }
-      return (isWait, step.readsRow && step.row?.branches.isEmpty == false, step.row?.otherwise != nil)
+      return (isWait, step.row?.otherwise != nil)
     }
     freshKeys = IdentifierSet(graph.names.indices.map { NameID($0) }.filter(graph.isFresh))
     sometimes = Sometimes.all(in: graph)
@@ -133,6 +135,7 @@ package final class EffectCatalogue: @unchecked Sendable {
     names = graph.steps.map(index.effectNames)
     flow = EffectFlow(index, names: names)
     values = ValueCatalogue(index, names: names)
+    paths = graph.steps.contains { $0.testsRow || $0.isScan } ? HandlerPaths(index) : nil
     signalLinks = graph.signalLinks
     terms = TermCatalogue(index, values: values, shared: shared)
     branchNames = graph.stepIDs.map { graph.exclusiveBranches(of: $0).map(\.name) }

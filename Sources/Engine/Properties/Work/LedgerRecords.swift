@@ -70,6 +70,8 @@ struct WorkRecord: Sendable {
     var undone: [(step: StepID, strand: StrandPath, items: ItemPath, at: EventStep)] = []
     /// What it decided, the latest turn for each branch.
     var decisions: [Decision] = []
+    /// The branches that its attempts took at rows, the latest last.
+    var forks: [Fork] = []
     /// Effects that its branches led to, in order.
     var branchEffects: [BranchEffect] = []
   }

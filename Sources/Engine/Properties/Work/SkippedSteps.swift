@@ -92,7 +92,9 @@ extension Evidence {
     guard graph[step].readsRow else {
       return ledger.works[work].rare.decisions.filter { $0.choose == step }.map(\.option)
     }
-    return (graph[step].row?.branches ?? []).indices.filter { ledger.rows.has(work, step, .branch($0)) }
+    return (graph[step].row?.branches ?? []).indices.filter {
+      ledger.works[work].hasTaken(Branch(at: step, option: $0))
+    }
   }
 }
 

@@ -114,6 +114,7 @@ extension WorkRecord {
     }
     fingerprinter.feed(rare.decisions.count)
     for decision in rare.decisions { decision.feed(into: &fingerprinter) }
+    for fork in rare.forks { fingerprinter.feed(fork) }
     fingerprinter.feed(rare.branchEffects.count)
     for branch in rare.branchEffects {
       branch.decision.feed(into: &fingerprinter)

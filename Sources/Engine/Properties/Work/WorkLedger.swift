@@ -413,17 +413,11 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
     // A lost update in memory matters only through the effects that follow from it.
     if event.outcome == .stale, catalogue.graph.rowStorage(at: event.step) == .memory { return }
     rows.note(event, by: work, at: step)
-    if catalogue.values.canConfuseValues { values.note(event, at: place(event.unit, event.step), catalogue) }
-    if access.branchesOnRow, event.outcome == .found || event.outcome == .missing,
-      let branch = catalogue.graph[event.step].row?.branch(for: RowState(raw: event.state))
-    {
-      rows.note(.branch(branch), at: event.step, by: work)
-      if catalogue.values.hasItems { values.noteBranch(branch, at: place(event.unit, event.step)) }
+    if catalogue.paths != nil, let fork = rows.writers.note(event, by: WorkID(work), catalogue) {
+      works[work].note(fork)
     }
-    if let row = catalogue.graph[event.step].row?.declared {
-      rows.note(event, onDeclared: row, by: work, at: step, catalogue) {
-        mayRepeat($0, by: work, onRow: row)
-      }
+    if event.outcome == .wrote, let row = catalogue.graph[event.step].row?.declared {
+      rows.noteCommit(event, of: row, by: work, at: step, catalogue)
     }
     // Without `else` the attempt fails, and the write is still owed.
     guard event.outcome == .refused, access.handlesRefusal else { return }
@@ -439,12 +433,10 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
       uncommitted.commit(workRecord(of: unit))
     } else if case .arrived(let unit, _) = observation, catalogue.rows.rewindingJobs.contains(unit.node) {
       let work = workRecord(of: unit)
-      let present = UncommittedPaths.Path(
-        of: works[work], results: rows.results(of: work, at: works[work].begun, in: catalogue.graph))
+      let present = UncommittedPaths.Path(of: works[work])
       guard let committed = uncommitted.beginAttempt(of: work, in: unit.node, after: present) else { return }
       let lasting = works[work].effects.map { effects[$0].step } + works[work].calls.map { calls[$0].step }
       committed.restore(&works[work], keeping: lasting.flatMap { catalogue.nestings[$0.index] })
-      rows.forget(results: present.results.filter { !committed.results.contains($0) })
     }
   }
 

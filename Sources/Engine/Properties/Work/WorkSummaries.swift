@@ -148,7 +148,7 @@ struct WorkSummaries {
 
   private func hasReachedState(of step: StepID, in position: Int) -> Bool {
     guard graph[step].isTransition, let access = graph[step].row, let row = access.declared else { return false }
-    if ledger.rows.has(position, step, .wrote) { return true }
+    if ledger.rows.hasWritten(position, at: step) { return true }
     let unit = ledger.works[position].unit
     return evidence.histories(of: row, under: unit.root, item: unit.items).contains {
       access.change == .set($0.last.state)

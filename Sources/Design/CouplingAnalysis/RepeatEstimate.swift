@@ -47,11 +47,12 @@ package struct RepeatEstimate: Sendable {
     let byRetries = Set(arcs.reached(from: graph.handlerIDs.map { vertex($0.index, .rerun) } + renewals(wiring)))
     let entries = graph.handlerIDs.filter { graph[$0].startsItself } + index.entryHandlers
     let byOtherRequests = Set(arcs.reached(from: entries.map { vertex($0.index, .newID) }))
-    let rows = RowFlow(index)
     let mismatched = stepsWithDifferentKeys()
     for step in graph.stepIDs where index.countsRepeat(of: step) {
       let statedField = graph[step].effect.flatMap(graph.expectations.countingField)
-      let field = statedField ?? rows.countingField(of: step)
+      let field =
+        statedField
+        ?? graph[step].effect.flatMap(graph.expectations.value).flatMap { $0.isOncePerValue ? $0.field : nil }
       var protection = protection(of: step, redrive, delay)
       if mismatched.contains(step) || forgetsKeys(graph[step].verb.callee ?? graph[step].handler, redrive, delay) {
         protection.formIntersection([.rowGuard, .version, .checkpoint])

@@ -167,7 +167,7 @@ private struct Demand {
     }
     add(.once, expected.once.map { [graph[$0]] }, "once")
     for (name, once) in zip(expected.once, demands) {
-      guard let field = expected.countingField(of: name) else { continue }
+      guard let field = expected.countingField(of: name), expected.value(of: name)?.isInName == true else { continue }
       demands.append(Demand(kind: .oncePerValue(of: graph[field]), subjects: once.subjects, place: once.place))
     }
     // That a compensation happens once at most follows from its pair, which is told.

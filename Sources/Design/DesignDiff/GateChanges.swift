@@ -25,6 +25,22 @@ extension DesignDiff {
     }
   }
 
+  private func ownershipChanges() -> [DesignChange] {
+    func links(in graph: Graph) -> [String] {
+      graph.workflow.belongsTo.map { "`\(graph[$0.field])` belongs to `\(graph[$0.owner])`" }
+    }
+    let (before, after) = (links(in: old), links(in: new))
+    return (before + after).withoutRepeats.compactMap { link in
+      let remark = Remark.flip(
+        from: before.contains(link), to: after.contains(link),
+        on: .risky("assumes that \(link)", because: "the check is weaker: no two requests share only the first"),
+        off: .safe("no longer assumes that \(link)", because: "the check is stricter"))
+      return remark.map {
+        DesignChange("the workflow", $0, at: .path(["workflow", "belongs_to"]), inOld: !after.contains(link))
+      }
+    }
+  }
+
   private func workflowChanges() -> [DesignChange] {
     let (before, after) = (old.workflow, new.workflow)
     var changes: [DesignChange] = []
@@ -44,7 +60,7 @@ extension DesignDiff {
           .risky("starts at \(start)", because: "runs from \(starts.0 ?? "the old start") are no longer checked"),
           at: .path(["workflow", "start"])))
     }
-    changes += entryPointChanges() + uniqueFieldChanges()
+    changes += entryPointChanges() + uniqueFieldChanges() + ownershipChanges()
     // Where no version names its core it follows from the calls, and their change is told.
     guard before.namesCore || after.namesCore else { return changes }
     let cores = (Set(before.core), Set(after.core))

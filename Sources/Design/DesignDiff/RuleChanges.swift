@@ -70,6 +70,10 @@ extension GraphIndex {
     graph.budgets = other.graph.budgets
     graph.workflow.mustComplete = other.graph.workflow.mustComplete
     graph.workflow.unique = other.graph.workflow.unique.compactMap { translation[$0] }
+    graph.workflow.belongsTo = other.graph.workflow.belongsTo.compactMap { link in
+      guard let field = translation[link.field], let owner = translation[link.owner] else { return nil }
+      return .init(field, to: owner)
+    }
     graph.workflow.core = graph.nodeIDs.filter { node in
       other.node(named: graph[node].name).map(other.isCore) ?? isCore(node)
     }

@@ -119,8 +119,10 @@ extension Graph {
     let all = whole.expectations
     var kept = expectations
     kept.once = all.once.filter(concerns).map(own)
-    kept.oncePerValue = all.oncePerValue.filter { concerns($0.effect) }.map {
-      .init(own($0.effect), by: own($0.field), isStated: $0.isStated)
+    kept.values = all.values.filter { concerns($0.effect) }.map { value in
+      var translated = value
+      (translated.effect, translated.field, translated.otherReadings) = (own(value.effect), own(value.field), [])
+      return translated
     }
     kept.atMostOnce = all.atMostOnce.filter(concerns).map(own)
     kept.forbidden = all.forbidden.filter(concerns).map(own)
@@ -149,6 +151,7 @@ extension Graph {
     kept.impliesGroups = all.impliesGroups
     expectations = kept
     workflow.unique = whole.workflow.unique.map(own)
+    workflow.belongsTo = whole.workflow.belongsTo.map { .init(own($0.field), to: own($0.owner)) }
     workflow.mustComplete = whole.workflow.mustComplete
     guard !whole.workflow.core.isEmpty else {
       workflow.core = []

@@ -118,6 +118,7 @@ extension Expectations {
     case signal(NameID)
 
     public var row: Int? { if case .row(let row, _) = self { row } else { nil } }
+    public var isSignal: Bool { if case .signal = self { true } else { false } }
   }
 
   public struct Implication: Equatable, Sendable {
@@ -127,8 +128,16 @@ extension Expectations {
     public var isNegated: Bool
     /// True if it must hold at every moment, and not only at the end.
     public var isAlways: Bool
-    /// The field of the row that its effects follow, if there is one.
-    public var rowField: NameID?
+    /// Its `by`, if it has one.
+    public var scope: Scope?
+
+    /// The requests that are compared together.
+    public struct Scope: Equatable, Sendable {
+      /// Nil for each request alone.
+      public let field: NameID?
+
+      public init(field: NameID?) { self.field = field }
+    }
 
     public init(if condition: Term, then consequence: Term, isNegated: Bool, isAlways: Bool = false) {
       self.isAlways = isAlways
@@ -158,11 +167,6 @@ extension Graph {
   public func text(of implication: Expectations.Implication) -> String {
     "if \(text(of: implication.condition)) \(implication.isNegated ? "not" : "then") "
       + text(of: implication.consequence) + (implication.isAlways ? " always" : "")
-  }
-
-  /// The field for each value of which the implication is judged; nil for each trigger.
-  public func field(of implication: Expectations.Implication) -> NameID? {
-    implication.terms.compactMap(\.row).first.map { rows[$0].field }
-      ?? implication.terms.compactMap { expectations.countingField(of: name(in: $0)) }.first ?? implication.rowField
+      + (implication.scope.map { " by \($0.field.map { self[$0] } ?? "none")" } ?? "")
   }
 }

@@ -22,8 +22,8 @@ public enum AnomalyCode: String, CaseIterable, Comparable, Sendable {
 public struct Expectations: Equatable, Sendable {
   /// Effects that happen exactly once per trigger.
   public var once: [NameID] = []
-  /// Those of `once` that are counted for each value of a field instead.
-  public var oncePerValue: [PerValue] = []
+  /// The effects that belong to the value of a field, whichever expectation names them.
+  public var values: [EffectValue] = []
   /// Effects that happen at most once: listed, off the main path, or a compensation.
   public var atMostOnce: [NameID] = []
   /// Those of them that the file lists. A request is done without them.
@@ -46,6 +46,7 @@ public struct Expectations: Equatable, Sendable {
   /// The effects under `never`.
   public var forbidden: [NameID] = []
   public var tolerate: [Tolerance] = []
+  public var replaced = ReplacedDefaults()
   /// True when the file has an `expect` key.
   public var isDeclared = false
   /// True where `once` has the effects of the main path, and the file does not list it.
@@ -85,19 +86,14 @@ public struct Expectations: Equatable, Sendable {
     public init(_ channel: ChannelID, within: SimDuration) { (self.channel, self.within) = (channel, within) }
   }
 
-  public struct PerValue: Equatable, Sendable {
-    public var effect: NameID
-    public var field: NameID
-    /// False if the field follows from an item or a row.
-    public var isStated: Bool
-
-    public init(_ effect: NameID, by field: NameID, isStated: Bool = false) {
-      (self.effect, self.field, self.isStated) = (effect, field, isStated)
-    }
+  /// The defaults that the file's lists have replaced. A run that breaks only these gets a warning.
+  public struct ReplacedDefaults: Equatable, Sendable {
+    public var once: [NameID] = []
+    public var atMostOnce: [NameID] = []
+    public var eventually: [NameID] = []
+    /// The branches that exclude the others of their step.
+    public var exclusive: [Branch] = []
   }
-
-  /// The field by whose values `once` counts the effect; nil where it counts by triggers.
-  public func countingField(of effect: NameID) -> NameID? { oncePerValue.first { $0.effect == effect }?.field }
 
   public struct Compensation: Equatable, Sendable {
     public var effect: NameID

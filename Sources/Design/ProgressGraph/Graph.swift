@@ -127,6 +127,16 @@ public struct Workflow: Equatable, Sendable {
   public var mustComplete = false
   /// The fields that two requests of one entry point never share.
   public var unique: [NameID] = []
+  /// The entries of `belongs_to`. They have no cycle.
+  public var belongsTo: [Ownership] = []
   /// True when the file has a `workflow` key.
   public var isDeclared = false
+
+  /// Requests that share the field share its owner too.
+  public struct Ownership: Equatable, Sendable {
+    public let field: NameID
+    public let owner: NameID
+
+    public init(_ field: NameID, to owner: NameID) { (self.field, self.owner) = (field, owner) }
+  }
 }

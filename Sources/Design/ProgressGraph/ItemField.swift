@@ -69,8 +69,12 @@ extension Graph {
     return keys.prefix(itemFields.count + 1).first { itemField($0) == nil }
   }
 
-  /// These fields of a request, and the item fields that are shared with them.
+  /// These fields of a request, those that they belong to, and the item fields that are shared with them.
   public func fields(sharedWith same: [NameID]) -> [NameID] {
-    (same + itemFields.map(\.name).filter { requestField(of: $0).map(same.contains) == true }).withoutRepeats
+    var shared = same
+    while let link = workflow.belongsTo.first(where: { shared.contains($0.field) && !shared.contains($0.owner) }) {
+      shared.append(link.owner)
+    }
+    return (shared + itemFields.map(\.name).filter { requestField(of: $0).map(shared.contains) == true }).withoutRepeats
   }
 }

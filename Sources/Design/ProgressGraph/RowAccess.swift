@@ -180,10 +180,10 @@ extension Graph {
   /// True if any step accesses a row. Cost: linear in the number of steps.
   public var hasRows: Bool { !rows.isEmpty || steps.contains { $0.row != nil } }
 
-  /// The request fields that identify an entity, such as an order: those that select rows or that `once` counts by,
-  /// without duplicates. Requests with the same value in such a field contend for that entity.
+  /// The request fields that identify an entity, such as an order: the stated ones, and those of the rows that
+  /// something writes, without duplicates. Requests with the same value in such a field contend for that entity.
   public var contendedFields: [NameID] {
-    let ofRows = (rows.map(\.field) + steps.compactMap { $0.row?.field }).compactMap(requestField(of:))
-    return eachOnce(ofRows + expectations.oncePerValue.map(\.field).filter { itemField($0) == nil })
+    let ofRows = steps.compactMap { $0.writesRow ? $0.row?.field : nil }.compactMap(requestField(of:))
+    return eachOnce(ofRows + statedFields.filter { itemField($0) == nil })
   }
 }

@@ -8,8 +8,6 @@ public struct RowFlow: Sendable {
   private var written: [RowSet]
   /// Indexed by handler: the rows that it accesses, or that work above it does.
   private var inherited: [RowSet]
-  /// Indexed by handler: true if one piece of work can start it several times, from a loop or a fan-out.
-  private var isFannedOut: [Bool]
   /// The rows that no entry point writes.
   private var unwritten = RowSet()
   /// The flow, in which a write also leads to the scans that select its state. Nil in a design without declared rows.
@@ -21,7 +19,6 @@ public struct RowFlow: Sendable {
     self.index = index
     written = Array(repeating: [], count: graph.handlers.count)
     inherited = written
-    isFannedOut = Array(repeating: false, count: graph.handlers.count)
     scans = graph.rows.isEmpty ? [] : graph.stepIDs.filter { graph[$0].isScan }
     guard !graph.rows.isEmpty else {
       arcs = nil
@@ -48,8 +45,6 @@ public struct RowFlow: Sendable {
       }
     }
     arcs = Arcs(targets)
-    let repeated = graph.stepIDs.filter { graph.mostExecutions(of: $0) > 1 }.compactMap(index.vertex(after:))
-    for handler in handlers(flow.reached(from: repeated)) { isFannedOut[handler] = true }
     let entries = graph.workflow.entryPoints.flatMap(index.handlers).filter { !graph[$0].isFiredByTimer }
     unwritten = entries.reduce(RowSet(rawValue: .max)) { $0.subtracting(written[$1.index]) }
   }
@@ -63,17 +58,9 @@ public struct RowFlow: Sendable {
 
   private var all: RowSet { graph.rows.indices.reduce([]) { $0.union(RowSet(row: $1)) } }
 
-  /// The field for each of whose values the step is work that any trigger or scan may do; nil if each trigger has its
-  /// own. A step with another `key` than a counter's field is such: different orders draw on one stock.
-  public func countingField(of step: StepID) -> NameID? {
-    !isFannedOut[graph[step].handler.index] && graph.mostExecutions(of: step) == 1 ? rowField(of: step) : nil
-  }
-
-  /// The same field, also for a step that runs several times for each value.
-  public func rowField(of step: StepID) -> NameID? {
-    let rows = inherited[graph[step].handler.index].positions.map { graph.rows[$0] }
-    let own = graph[step].row?.field ?? graph[step].verb.identity
-    return (rows.first { $0.field == own } ?? rows.first { $0.range == nil || own == nil })?.field
+  /// The fields of the declared rows that the handler accesses, or work above it does.
+  public func fields(followedBy handler: HandlerID) -> [NameID] {
+    inherited[handler.index].positions.map { graph.rows[$0].field }
   }
 
   /// True if the handler accesses a declared row, or work above it does.

@@ -176,7 +176,7 @@ public struct RowGuards: Sendable {
   public func isExclusive(at access: StepID) -> Bool {
     guard let field = graph[access].row?.field else { return false }
     let node = graph[graph[graph[access].handler].node]
-    if node.serial == field || node.kind == .stream { return true }
+    if node.serial.map(graph.fields(sharedWith: [field]).contains) == true || node.kind == .stream { return true }
     // Concurrency excludes nothing here: a durable run frees its slot while it waits, and clients have no limit.
     guard node.work != .durable, node.kind != .client else { return false }
     let readers = node.handlers.flatMap { graph[$0].readers }

@@ -36,23 +36,18 @@ extension Graph {
     ((meetingFields.count > 1 ? racedFields : []) + coarseKeys).withoutRepeats
   }
 
-  /// The fields that order work and are also keys, although the file identifies every `once` effect by another field:
-  /// the one that `once` states, or else the effect's own key. Without any stated field, the file cannot tell.
-  private var coarseKeys: [NameID] {
-    let stated = expectations.oncePerValue.filter { $0.isStated && itemField($0.field) == nil }.map(\.effect)
-    guard expectations.once.contains(where: stated.contains) else { return [] }
-    let known = meetingFields
-    let others = expectations.once.filter { !stated.contains($0) }
-    return orderingFields.filter { field in
-      !known.contains(field) && others.allSatisfy { hasKey($0, otherThan: field) }
+  /// The fields that order work and are also keys. They can name something larger than a request only if the file
+  /// states another field for an effect under `once`.
+  public var coarseKeys: [NameID] {
+    let isStated = expectations.once.compactMap(expectations.value).contains {
+      $0.isStated && itemField($0.field) == nil
     }
+    let known = meetingFields
+    return isStated ? orderingFields.filter { !known.contains($0) } : []
   }
 
-  private func hasKey(_ effect: NameID, otherThan field: NameID) -> Bool {
-    let keys = steps.filter { $0.effect == effect }.map(\.verb.identity)
-    return !keys.isEmpty
-      && keys.allSatisfy { key in key.map { $0 != field && !isFresh($0) && itemField($0) == nil } ?? false }
-  }
+  /// The fields that some load of a search shares.
+  public var shareableFields: [NameID] { fields(sharedWith: meetingFields + coarseKeys + signalLinks.flatMap(\.keys)) }
 
   /// The further loads of a search, as `usualLoad(sharing:)` takes them. The first is a single trigger, because a
   /// second one for the same row can make up for work that the first loses. Several entry points have no such load.

@@ -275,6 +275,8 @@ public struct ExpectationReport: Equatable, Codable, Sendable {
   public var name: String
   /// False both where it is broken and where it is not judged.
   public var holds: Bool
+  /// The field for each value of which it is judged, if it has one.
+  public package(set) var field: String?
   /// Where it comes from, if the file does not spell it out.
   public package(set) var origin: String?
   /// Why it is not judged; nil where it is held or broken.

@@ -40,6 +40,7 @@ extension Lab {
         name: $0.expectation.name(in: deployment.graph), holds: $0.holds, violatedBy: nil,
         scenario: $0.holds ? nil : plan.name)
       told.origin = $0.expectation.origin(in: deployment.graph)
+      told.field = $0.expectation.field(in: deployment.graph).map { deployment.graph[$0] }
       if let reason = untested[$0.expectation] { told.leaveUnjudged(reason) }
       return told
     }

@@ -5,17 +5,17 @@ import Primitives
 import Reporting
 import Results
 
-/// How `check` and `merge` try the defaults of real clients.
+/// How `check` and `merge` try the other readings of a file, and the defaults of real clients.
 extension GraphReport {
   /// - Parameter acceptsFailures: true while a baseline is written, with which the design will pass.
   mutating func tryDefaultsAfterPass(
     of loaded: LoadedGraph, _ options: CheckOptions, known: Baseline?, acceptsFailures: Bool = false, crew: any Crew,
     pace: @escaping @Sendable () -> Pace
   ) {
-    guard acceptsFailures || verdict(failOn: .error) == .pass else { return }
-    let count = findings.count
-    tryDefaults(of: loaded, options, crew: crew, pace: pace)
-    if findings.count > count { known?.markKnown(in: &self) }
+    let count = findings.count + diagnostics.count
+    compareReadings(of: loaded, options, pace: pace)
+    if acceptsFailures || verdict(failOn: .error) == .pass { tryDefaults(of: loaded, options, crew: crew, pace: pace) }
+    if findings.count + diagnostics.count != count { known?.markKnown(in: &self) }
   }
 }
 

@@ -9,6 +9,7 @@ extension GraphAssembly {
     graph.expectations.isDeclared = item != nil
     let known = producedNames()
     if let item { readDeclared(item, known) }
+    readFieldRelations()
     completeCompensations()
     completeCore(wanted: mentionedNames())
     completeExpectations(item, GraphIndex(graph))
@@ -56,14 +57,21 @@ extension GraphAssembly {
     let elements = list?.elements ?? []
     let effects = names(elements.flatMap { $0.pairs?.map(\.key) ?? [$0] }, known)
     for pair in elements.flatMap({ $0.pairs ?? [] }) {
-      guard let effect = nameIDs[pair.name], let field = requiredField(pair.value) else { continue }
-      if graph.isFresh(field) {
-        reportFresh(field, at: pair.value, so: "nothing can be counted by it")
-        continue
+      guard let effect = nameIDs[pair.name], graph.expectations.value(of: effect) == nil else { continue }
+      if isNone(pair.value) {
+        graph.expectations.values.append(.init(effect, by: intern("none", at: pair.value), from: .statedRequest))
+      } else if let field = countingField(pair.value) {
+        graph.expectations.values.append(.init(effect, by: field, from: .stated))
       }
-      graph.expectations.oncePerValue.append(.init(effect, by: field, isStated: true))
     }
     return effects
+  }
+
+  /// Nil with an error for a value that is new in each attempt.
+  mutating func countingField(_ item: Item) -> NameID? {
+    guard let field = requiredField(item) else { return nil }
+    if graph.isFresh(field) { reportFresh(field, at: item, so: "nothing can be counted by it") }
+    return graph.isFresh(field) ? nil : field
   }
 
   private mutating func readOrdering(_ pair: Pair) {
@@ -188,61 +196,74 @@ extension GraphAssembly {
     }
   }
 
+  /// A list replaces its default, which is then kept for a warning. An empty one turns it off.
   private mutating func completeExpectations(_ item: Item?, _ design: GraphIndex) {
+    func hasDefault(_ key: String) -> Bool { item?[key]?.elements?.isEmpty != true }
     let roots = graph.handlerIDs.filter { graph[$0].startsItself || !design.isTriggered($0) } + design.entryHandlers
-    let compensations = Set(graph.expectations.compensatedBy.map(\.undoneBy))
-    if item?["once"] == nil { completeOnce(MainPath(design, roots: roots), design, compensations) }
-    let declared = Set(graph.expectations.once)
-    for pair in graph.expectations.compensatedBy
-    where !declared.contains(pair.undoneBy) && !graph.expectations.atMostOnce.contains(pair.undoneBy) {
-      graph.expectations.atMostOnce.append(pair.undoneBy)
+    let compensations = graph.expectations.compensatedBy.map(\.undoneBy)
+    if hasDefault("once") {
+      completeOnce(MainPath(design, roots: roots), design, Set(compensations), isListed: item?["once"] != nil)
     }
-    addCountingFields(design)
-    judgeImplicationsByRow(design)
+    for name in compensations where !(graph.expectations.once + graph.expectations.atMostOnce).contains(name) {
+      graph.expectations.atMostOnce.append(name)
+    }
+    graph.expectations.values = GraphIndex(graph).effectValues()
     rejectAmbiguousSignals(design)
-    if item?["eventually"] == nil, graph.workflow.mustComplete {
+    if hasDefault("eventually"), graph.workflow.mustComplete {
       let starts = graph.workflow.startNodes.flatMap { graph[$0].handlers }.filter { !graph[$0].isRepair }
-      completeEventually(MainPath(design, roots: starts), design, compensations)
+      completeEventually(
+        MainPath(design, roots: starts), design, Set(compensations), isListed: item?["eventually"] != nil)
     }
-    if item?["exclusive"] == nil { completeExclusive() }
+    if hasDefault("exclusive") { completeExclusive(isListed: item?["exclusive"] != nil) }
   }
 
-  private mutating func completeOnce(_ path: MainPath, _ design: GraphIndex, _ compensations: Set<NameID>) {
+  private mutating func completeOnce(
+    _ path: MainPath, _ design: GraphIndex, _ compensations: Set<NameID>, isListed: Bool
+  ) {
     let effects = graph.steps.map { step -> NameID? in if case .effect(let name, _) = step.verb { name } else { nil } }
     let main = Set(zip(effects, path.steps).compactMap { name, isMain in isMain ? name : nil })
-      .union(forwardStepsInItems(design).compactMap { effects[$0.index] })
-    graph.expectations.impliesOnce = true
-    let optional = Set(graph.expectations.atMostOnce + graph.expectations.forbidden)
-    for name in effects.compactMap(\.self).withoutRepeats where !optional.contains(name) {
-      if main.contains(name), !compensations.contains(name) {
-        graph.expectations.once.append(name)
-      } else {
-        graph.expectations.atMostOnce.append(name)
-      }
+      .union(forwardStepsInItems(design).compactMap { effects[$0.index] }).subtracting(compensations)
+    let named = Set(graph.expectations.once + graph.expectations.atMostOnce + graph.expectations.forbidden)
+    let open = effects.compactMap(\.self).withoutRepeats.filter { !named.contains($0) }
+    if isListed {
+      graph.expectations.replaced.once = open.filter(main.contains)
+      graph.expectations.replaced.atMostOnce = open.filter { !main.contains($0) && !compensations.contains($0) }
+    } else {
+      graph.expectations.impliesOnce = true
+      graph.expectations.once = open.filter(main.contains)
+      graph.expectations.atMostOnce += open.filter { !main.contains($0) }
     }
   }
 
-  private mutating func completeEventually(_ path: MainPath, _ design: GraphIndex, _ compensations: Set<NameID>) {
+  private mutating func completeEventually(
+    _ path: MainPath, _ design: GraphIndex, _ compensations: Set<NameID>, isListed: Bool
+  ) {
     let core = Set(graph.workflow.core)
-    var seen = compensations.union(graph.expectations.forbidden)
-    graph.expectations.impliesEventually = true
+    var seen = compensations.union(graph.expectations.forbidden + graph.expectations.eventually)
+    var required: [NameID] = []
     for (index, step) in graph.steps.enumerated() where path.steps[index] && core.contains(graph[step.handler].node) {
       let isOptional = design[StepID(index)].isSkippable || step.row?.otherwise != nil
       guard !isOptional, let name = step.effect else { continue }
-      if seen.insert(name).inserted { graph.expectations.eventually.append(name) }
+      if seen.insert(name).inserted { required.append(name) }
+    }
+    if isListed {
+      graph.expectations.replaced.eventually = required.filter { !graph.expectations.optional.contains($0) }
+    } else {
+      (graph.expectations.eventually, graph.expectations.impliesEventually) = (required, true)
     }
   }
 
   /// The branches of one `choose` exclude each other, by their names. So do the answers that have steps.
-  private mutating func completeExclusive() {
+  private mutating func completeExclusive(isListed: Bool) {
     for step in graph.stepIDs {
       let item = sources.steps[step.index]
-      let alternatives = graph.exclusiveBranches(of: step).filter {
-        graph[step].verb.arms.isEmpty || !$0.steps.isEmpty && !asksAgain($0)
+      let alternatives = graph.exclusiveBranches(of: step).enumerated().filter { _, branch in
+        graph[step].verb.arms.isEmpty || !branch.steps.isEmpty && !asksAgain(branch)
       }
-      guard !alternatives.isEmpty else { continue }
+      if isListed { graph.expectations.replaced.exclusive += alternatives.map { Branch(at: step, option: $0.offset) } }
+      guard !isListed, !alternatives.isEmpty else { continue }
       graph.expectations.impliesExclusive = true
-      let group = alternatives.map { intern($0.name, at: item["choose"] ?? item) }
+      let group = alternatives.map { intern($0.element.name, at: item["choose"] ?? item) }
       if group.count > 1, !graph.expectations.exclusive.contains(group) { graph.expectations.exclusive.append(group) }
     }
   }

@@ -74,7 +74,6 @@ struct GraphAssembly {
     readItemFields()
     readExpectations()
     checkItemUses()
-    graph.workflow.unique = requestFields(root["workflow"]?["unique"])
     readBudgetsAndWaivers()
     readScenarios()
     readSpanMapping()

@@ -26,10 +26,30 @@ extension GraphAssembly {
           "the rows of an implication need the same `by`, and these have `\(shortened(graph[graph.rows[one].field]))` "
             + "and `\(shortened(graph[graph.rows[other].field]))`")
       }
-      let implication = Expectations.Implication(
+      var implication = Expectations.Implication(
         if: condition, then: consequence, isNegated: then == nil, isAlways: entry["always"]?.flag == true)
+      implication.scope = entry["by"].flatMap { scope($0, of: implication) }
       if !graph.expectations.implies.contains(implication) { graph.expectations.implies.append(implication) }
     }
+  }
+
+  private mutating func scope(_ item: Item, of implication: Expectations.Implication) -> Expectations.Implication.Scope?
+  {
+    let isPerRequest = isNone(item)
+    let field = isPerRequest ? nil : countingField(item)
+    guard isPerRequest || field != nil else { return nil }
+    if let row = implication.terms.compactMap(\.row).first.map({ graph.rows[$0] }) {
+      guard row.field != field else { return .init(field: field) }
+      findings.error(
+        .conflictingKeys, at: item,
+        "an implication about the row `\(shortened(graph[row.name]))` is judged by `\(shortened(graph[row.field]))`",
+        hint: "remove `by`")
+    } else if let field, graph.itemField(field) != nil {
+      findings.error(
+        .conflictingKeys, at: item, "`\(shortened(graph[field]))` is a field of an item, not of a request",
+        hint: "remove `by`: the effects of each item are compared with each other anyway")
+    }
+    return .init(field: field)
   }
 
   private mutating func term(_ item: Item, _ known: Set<NameID>) -> Expectations.Term? {
@@ -73,21 +93,6 @@ extension GraphAssembly {
           "two waits of one run take `\(shortened(graph[name]))`, so `implies` cannot tell which one it answers",
           hint: "give each question its own answer name", see: (sources.steps[first.index], "the other one"))
       }
-    }
-  }
-
-  /// Effects that follow one row belong together, whichever triggers apply them.
-  mutating func judgeImplicationsByRow(_ design: GraphIndex) {
-    guard !graph.expectations.implies.isEmpty else { return }
-    let flow = RowFlow(design)
-    func field(of step: StepID) -> NameID? {
-      let guards = design.steps(of: graph[step].handler).filter { design.steps(guardedBy: $0).contains(step) }
-      return flow.rowField(of: step) ?? guards.first.flatMap { graph[$0].row?.field }
-    }
-    for (position, implication) in graph.expectations.implies.enumerated() {
-      let names = implication.terms.map(graph.name(in:))
-      let steps = graph.stepIDs.filter { graph[$0].effect.map(names.contains) == true }
-      graph.expectations.implies[position].rowField = steps.compactMap(field).first
     }
   }
 

@@ -33,17 +33,17 @@ extension GraphAssembly {
   }
 
   private mutating func load(_ item: Item) -> Load? {
-    let same = requestFields(item["same"])
+    let same = requestFields(item["same"]?.elements ?? [])
     var load = findings.load(item)
     load?.same = same
     return load
   }
 
   /// Fields are never declared, so that one which nothing in the file uses can only be a slip of the pen.
-  mutating func requestFields(_ list: Item?) -> [NameID] {
+  mutating func requestFields(_ items: [Item], also others: [NameID] = []) -> [NameID] {
     var fields: [NameID] = []
-    let known = graph.keyFields
-    for item in list?.elements ?? [] {
+    let known = graph.keyFields + others
+    for item in items {
       guard let text = item.validName else { continue }
       if graph.itemField(nameIDs[text]) != nil {
         findings.error(

@@ -68,6 +68,13 @@ enum Tables {
         "unique", .list(.anyName), "Fields that two requests of one entry point never share.",
         details: "`check` then does not submit the same value twice, and lists that under `assumes`."),
       .init(
+        "belongs_to", .names(.other, .oneOrMore([.name(.other)]), minimum: 0),
+        "Fields that determine others, as a token is made for one conversation.",
+        details: """
+          With `{token: conversation_id}`, requests that share the token share the conversation too. If the second \
+          field is `unique`, so is the first.
+          """),
+      .init(
         "must_complete", .flag, "Accepted work must finish.", default: "`false`",
         details: """
           A failure reply that leaves no effect counts as `LOST`, unless a fault \
@@ -86,7 +93,8 @@ enum Tables {
         "Effects that happen exactly once per trigger, or per value of a field.",
         default: "every `effect` on the main path, or in an item or turn, unless it compensates or is under `never`",
         details: """
-          `[{email: order_id}]` counts across triggers and branches. Reported as `DUP`, `LOST`, `STUCK` or `PARTIAL`.
+          `[{email: order_id}]` counts across triggers and branches, and `[{email: none}]` for each request. \
+          Reported as `DUP`, `LOST`, `STUCK` or `PARTIAL`.
           """),
       .init(
         "at_most_once", countedEffects, "Optional effects, which must not repeat per trigger, or per value of a field.",

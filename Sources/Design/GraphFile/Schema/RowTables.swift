@@ -121,6 +121,11 @@ enum RowTables {
       .init("if", term, required: true, "An effect that remains, a signal that a wait has taken, or `{row: state}`."),
       .init("then", term, "What must then hold as well."), .init("not", term, "What must then not hold."),
       .init("always", .flag, "It must hold at every moment, and not only at the end.", default: "`false`"),
+      .init(
+        "by", .anyName, "The field whose requests are compared together; `none` for each request alone.",
+        default:
+          "that of its row, or else the first [field of its effects](judge.md#the-value-of-an-effect) that requests share"
+      ),
     ])
 
   /// States of a step's row, which only the graph can name.

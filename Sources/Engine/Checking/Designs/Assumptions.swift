@@ -8,7 +8,7 @@ extension Graph {
   /// What every run takes for granted, although a common set-up of the real system does not give it
   /// (docs/assumptions.md).
   var assumptions: [String] {
-    let ofKeys = [uniqueAssumption, keyAssumption, secondStartAssumption]
+    let ofKeys = [uniqueAssumption, ownerAssumption, keyAssumption, secondStartAssumption]
     let others = [
       answerAssumption, responseTimeAssumption, isolationAssumption, freshReadAssumption, delayAssumption,
       relayAssumption, markerAssumption, updateAssumption, promptnessAssumption,
@@ -89,6 +89,11 @@ extension Graph {
   private var uniqueAssumption: String? {
     guard !workflow.unique.isEmpty else { return nil }
     return "two requests of one entry point always differ in \(list(workflow.unique.map { self[$0] }))"
+  }
+
+  private var ownerAssumption: String? {
+    let links = workflow.belongsTo.map { "`\(clipped(self[$0.field]))` has one `\(clipped(self[$0.owner]))`" }
+    return links.isEmpty ? nil : "each \(enumerated(links, limit: 4))"
   }
 
   private var isolationAssumption: String? {

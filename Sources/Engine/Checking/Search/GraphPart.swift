@@ -51,6 +51,7 @@ struct SearchSlice: Equatable, Codable, Sendable {
   var risks: [FoundRisk] = []
   var harms: [RunHarms] = []
   var quietLosses: [FoundRun<QuietLossReport>]?
+  var unlisted: [FoundRun<UnlistedReport>]?
   /// Only in the slice of the program that has the rest, and only if its search was not cut short.
   var outages: StudiedOutages?
 }

@@ -230,6 +230,7 @@ extension Lab {
     report.expectations = Expectation.all(in: graph).map { expectation in
       var entry = ExpectationReport(name: expectation.name(in: graph), holds: true)
       entry.origin = expectation.origin(in: graph)
+      entry.field = expectation.field(in: graph).map { graph[$0] }
       return entry
     }
     for (position, scenario) in graph.scenarios.enumerated() where !options.omittedScenarios.contains(scenario.name) {

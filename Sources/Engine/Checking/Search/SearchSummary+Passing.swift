@@ -67,12 +67,13 @@ extension SearchSummary {
         hint: "\(condition), \(effect) never happens\(advice ?? ": retry or park it"); "
           + "if it is optional, list it under `at_most_once` or tolerate `LOST`",
         span: span(of: node))
-      let loss = QuietLossReport(node: graph[node].name, run: reference(to: found), warning: warning)
+      let loss = QuietLossReport(
+        node: graph[node].name, effects: effects.map { graph[$0] }, run: reference(to: found), warning: warning)
       return FoundRun(key: loss.node, standing: standing, value: loss)
     }
   }
 
-  private func reference<Value>(to found: Sighting<Value>) -> RunSpecification {
+  func reference<Value>(to found: Sighting<Value>) -> RunSpecification {
     var run = found.run(in: graph)
     run.seed = found.seed == options.run.seed ? nil : found.seed
     return run

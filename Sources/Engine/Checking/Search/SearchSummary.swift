@@ -30,7 +30,7 @@ struct SearchSummary {
         + (result.symmetry == nil ? variants(in: result.tally) : []),
       isEndless: result.isEndless, excused: excused(in: result.tally), incidents: incidents(in: result.tally),
       risks: risks(in: result.tally), harms: result.tally.harms(in: graph),
-      quietLosses: quietLosses(in: result.tally))
+      quietLosses: quietLosses(in: result.tally), unlisted: unlistedViolations(in: result.tally))
   }
 
   /// Runs that are told only if a finding about their consumer needs them.
@@ -136,6 +136,9 @@ struct SearchSummary {
     summary.quietLosses = losses.isEmpty ? nil : FoundRun.mildest(of: losses)
     report.search = summary
     report.diagnostics += summary.quietLosses?.map(\.warning) ?? []
+    let lost = losses.flatMap(\.value.effects)
+    let unlisted = slices.flatMap { $0.unlisted ?? [] }.filter { $0.value.missing.map(lost.contains) != true }
+    report.diagnostics += FoundRun.mildest(of: unlisted).map(\.warning)
     var coverage = slices[0].coverage
     for slice in slices.dropFirst() { coverage.merge(slice.coverage) }
     report.coverage = coverage.report(graph)

@@ -33,7 +33,7 @@ final class Excuses {
 
   /// The gaps that each need an excuse. A path that the design chose counts only where nothing failed.
   func gaps(before name: NameID, under root: UInt64) -> [Gap] {
-    deciding(gaps[root].filter { $0.effects.contains(name) }, before: name, isOfItem: false)
+    deciding(gaps.open(before: name, under: root), before: name, isOfItem: false)
   }
 
   /// The same for each item of the request that owes the effect and lacks it.
@@ -42,7 +42,7 @@ final class Excuses {
     func item(_ path: ItemPath) -> ItemPath {
       catalogue.countedValue(of: name, for: Lineage(root: root, items: path)).items
     }
-    let own = gaps[root].filter { $0.effects.contains(name) }
+    let own = gaps.open(before: name, under: root)
     let byItem = Dictionary(grouping: own) { item($0.items) }
     // A row that no scan has visited has left no gap.
     let scanned = catalogue.flow.ofScans.indices.filter { catalogue.flow.ofScans[$0].contains(name) }
@@ -58,7 +58,8 @@ final class Excuses {
   private func deciding(_ all: [Gap], before name: NameID, isOfItem: Bool) -> [Gap] {
     let isLeftToOthers =
       !isOfItem && all.allSatisfy { $0.state == .skipped } && all.contains(where: \.isGuarded)
-      && (!evidence.effects(named: name).isEmpty || expiredEffects.contains(name)) && !isOwedPerRow(name)
+      && (!evidence.effects(named: name).isEmpty || expiredEffects.contains(name))
+      && catalogue.values.agreed.contains(name)
     if var gap = all.first(where: { $0.state == .superseded || isLeftToOthers }) {
       gap.state = .superseded
       return [gap]
@@ -69,18 +70,8 @@ final class Excuses {
     return all.filter { $0.state.rank == highest }
   }
 
-  /// True if the effect is applied once for each declared row, so that another trigger's effect does not count.
-  private func isOwedPerRow(_ name: NameID) -> Bool {
-    !graph.rows.isEmpty
-      && graph.stepIDs.contains {
-        catalogue.names[$0.index].contains(name) && catalogue.rows.flow.followsRow(graph[$0].handler)
-          && !catalogue.rows.guarded.contains($0)
-          && catalogue.rows.flow.rowField(of: $0).map(catalogue.shared.contains) != true
-      }
-  }
-
   func excuse(for gap: Gap, before name: NameID, in row: Outcome.Row, isOnce: Bool) -> Excuse? {
-    let isImplied = graph.expectations.impliesEventually
+    let isImplied = graph.expectations.impliesEventually || graph.expectations.replaced.eventually.contains(name)
     var kind: Excuse.Kind? =
       switch state(of: gap, row.root) {
       case .parked: needsFault(gap) || evidence.isRecovered ? nil : .parked
@@ -94,7 +85,8 @@ final class Excuses {
       case .unanswered: isOnce || evidence.isOutside(gap.handler) || row.remaining.isEmpty ? .callerTold : nil
       case .handled where isOnce || isImplied && isOutlasted(row.root): .notOnPath
       case .handled: isOutlasted(row.root) && hasCompensated(gap, in: row) ? .compensated : nil
-      case .ignored: isOnce && graph.expectations.impliesOnce ? .ignored : nil
+      case .ignored:
+        isOnce && (graph.expectations.impliesOnce || graph.expectations.replaced.once.contains(name)) ? .ignored : nil
       case .skipped: isOnce || isImplied ? .notOnPath : nil
       case .lost, .displaced: nil
       }
@@ -227,7 +219,7 @@ final class Excuses {
     }
     guard anomaly.reason == .consequenceMissing, case .implication(let position) = anomaly.subject else { return nil }
     let implication = graph.expectations.implies[position]
-    return (implication.consequence, graph.field(of: implication))
+    return (implication.consequence, catalogue.values.implicationFields[position])
   }
 
   // MARK: Tolerances

@@ -40,13 +40,8 @@ extension EffectCatalogue {
     case .allOrNone(let group): return group.contains(where: names.contains)
     case .wholeHandler(let handler): return index.steps(of: handler).contains { runs.steps[$0.index] }
     case .exclusive(let group):
-      // Without a row or a counting field, nothing ties the triggers of two entry points together.
-      let counts = graph.workflow.entryPoints.map { entry in
-        group.count { name in index.handlers(of: entry).contains { reaches($0, name) } }
-      }
-      if counts.max() == 1, counts.count(where: { $0 == 1 }) > 1, !hasRows, graph.expectations.oncePerValue.isEmpty {
-        return false
-      }
+      let effects = group.filter { name in self.names.contains { $0.contains(name) } }
+      guard effects.count != 2 || canMeet(effects, by: effects.map(graph.groupingField)) else { return false }
       return group.contains(where: names.contains) || begun.contains { decides($0, among: group) }
     case .ordered(let ordering):
       let isShared = runs.load.count > 1 && runs.load.same.contains(ordering.field)
@@ -59,7 +54,10 @@ extension EffectCatalogue {
     case .inRange(let row):
       return isWritten(row, in: begun) && index.loadToLeaveRange(of: row, beyond: runs.load) == nil
     case .implies(let position):
-      let condition = graph.expectations.implies[position].condition
+      let implication = graph.expectations.implies[position]
+      let effects = implication.terms.filter { $0.row == nil && !$0.isSignal }.map(graph.name(in:))
+      guard effects.count < 2 || canMeet(effects, by: [values.implicationFields[position]]) else { return false }
+      let condition = implication.condition
       if graph.holdsInitially(condition) { return true }
       if case .signal(let name) = condition { return runs.reached.contains(.happens(name)) }
       return begun.contains { index.establishes(condition, $0, names: self.names[$0.index]) }
@@ -77,6 +75,11 @@ extension EffectCatalogue {
       case .lost, .dup, .partial, .saga, .stuck, .parked, .orphan, .diverge: return runs.nodes.contains(true)
       }
     }
+  }
+
+  /// False for effects of different entry points whose requests never share these fields.
+  private func canMeet(_ effects: [NameID], by fields: [NameID?]) -> Bool {
+    index.hasEntryPoint(leadingToAll: effects) || fields.allSatisfy { $0.map(graph.shareableFields.contains) == true }
   }
 
   private func isWritten(_ row: Int, in steps: [StepID]) -> Bool {
@@ -140,6 +143,12 @@ extension Expectation {
     if case .inRange(let row) = self, let count = GraphIndex(graph).loadToLeaveRange(of: row, beyond: load) {
       let options = "--load \(count) --same \(graph[graph.rows[row].field])"
       return "it takes \(count) triggers to leave the range; try `headway run` with `\(options)`"
+    }
+    if case .implies(let position) = self, case let implication = graph.expectations.implies[position],
+      !GraphIndex(graph).hasEntryPoint(leadingToAll: implication.terms.map(graph.name(in:))),
+      graph.field(of: implication).map(graph.shareableFields.contains) != true
+    {
+      return "its terms belong to different entry points; add `by` with the field that they share"
     }
     return switch self {
     case .once, .eventually, .atMostOnce, .allOrNone, .wholeHandler, .mustComplete, .settles, .freshWrite, .unlocks,

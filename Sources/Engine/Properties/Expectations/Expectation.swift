@@ -42,14 +42,14 @@ public enum Expectation: Hashable, Sendable {
 
   /// The name as printed: `once charge`, `all_or_none reserved, charged`, `never ORPHAN`.
   public func name(in graph: Graph) -> String {
+    func counted(_ name: NameID) -> String {
+      graph[name] + (graph.expectations.value(of: name).flatMap { $0.isInName ? " by \(graph[$0.field])" : nil } ?? "")
+    }
     switch self {
-    case .once(let name):
-      return "once \(graph[name])" + (graph.expectations.countingField(of: name).map { " by \(graph[$0])" } ?? "")
+    case .once(let name): return "once " + counted(name)
     case .freshWrite(let row): return "fresh_write \(graph[row])"
     case .unlocks(let node): return "unlocks \(graph[node].name)"
-    case .atMostOnce(let name):
-      return "at_most_once \(graph[name])"
-        + (graph.expectations.countingField(of: name).map { " by \(graph[$0])" } ?? "")
+    case .atMostOnce(let name): return "at_most_once " + counted(name)
     case .ends(let row): return "ends \(graph[graph.rows[row].name])"
     case .implies(let position): return "implies " + graph.text(of: graph.expectations.implies[position])
     case .inRange(let row): return "range \(graph[graph.rows[row].name])"
@@ -81,6 +81,19 @@ public enum Expectation: Hashable, Sendable {
 
   public static func all(in graph: Graph) -> [Expectation] { EffectCatalogue(graph: graph, same: []).expectations }
 
+  /// The field for each value of which it is judged; nil for each request, and for other kinds than these.
+  public func field(in graph: Graph) -> NameID? {
+    switch self {
+    case .once(let name), .atMostOnce(let name), .eventually(let name):
+      graph.expectations.value(of: name).flatMap { $0.source == .statedRequest ? nil : $0.field }
+    case .implies(let position): graph.field(of: graph.expectations.implies[position])
+    case .allOrNone, .wholeHandler, .ordered, .exclusive, .mustComplete, .maxAge, .freshWrite, .unlocks, .ends,
+      .inRange,
+      .answers, .drains, .ridesOut, .never, .forbidden, .settles:
+      nil
+    }
+  }
+
   /// Why it is checked, or what it counts by, where the file need not say so.
   public func origin(in graph: Graph) -> String? {
     let expected = graph.expectations
@@ -100,10 +113,22 @@ public enum Expectation: Hashable, Sendable {
     case .freshWrite: return "by default, no write may rest on an outdated read of its row"
     case .unlocks: return "a lock without a lease has to be released"
     case .settles: return "every run has to come to rest"
-    case .allOrNone, .ordered, .mustComplete, .maxAge, .ends, .implies, .inRange, .answers, .drains, .ridesOut, .never,
-      .forbidden:
+    case .allOrNone(let group): return Self.remark(onFieldsOf: group, in: graph)
+    case .ordered, .mustComplete, .maxAge, .ends, .implies, .inRange, .answers, .drains, .ridesOut, .never, .forbidden:
       return nil
     }
+  }
+
+  /// Names the implication to write if one member of a group serves many requests, and another one does not.
+  private static func remark(onFieldsOf group: [NameID], in graph: Graph) -> String? {
+    guard let serving = group.first(where: { graph.expectations.countingField(of: $0) != nil }),
+      let field = graph.groupingField(of: serving), graph.itemField(field) == nil,
+      !graph.workflow.unique.contains(field),
+      let other = group.first(where: { graph.groupingField(of: $0) != field })
+    else { return nil }
+    return
+      "each request needs all members, since their fields differ. If one `\(graph[serving])` serves several, write "
+      + "`implies: [{if: \(graph[other]), then: \(graph[serving]), by: \(graph[field])}]` instead"
   }
 
   /// Every expectation on work that a graph holds, in the order of the list above, each once.

@@ -7,15 +7,15 @@ import ProgressGraph
 /// A violation stands unless it has an `Excuse`. Anomalies decide only the expectations that are defined by a code.
 /// For the others they are the explanation, and a violation that none explains is reported all the same.
 struct ExpectationJudge {
-  private let outcome: Outcome
-  private let excuses: Excuses
+  let outcome: Outcome
+  let excuses: Excuses
   /// After the recovery, one for each request, and only if one was parked.
   private let requests: [RequestGroup]
   private var anomalies: [Anomaly]
   /// By root, the anomalies that can explain a missing effect or a split group, and have no excuse.
   private var explanations: [UInt64: [Anomaly]] = [:]
 
-  private var evidence: Evidence { _read { yield outcome.evidence } }
+  var evidence: Evidence { _read { yield outcome.evidence } }
   private var catalogue: EffectCatalogue { outcome.evidence.catalogue }
 
   init(_ outcome: Outcome, anomalies: [Anomaly]) {
@@ -48,10 +48,10 @@ struct ExpectationJudge {
     let results = (catalogue.expectations + (goesOn ? [.settles] : [])).map(result)
     return Judgement(
       anomalies: anomalies, failures: outcome.failures, expectations: results, reached: evidence.reached(),
-      requests: requests, effectCounts: evidence.effectCounts)
+      requests: requests, unlisted: unlistedViolations, effectCounts: evidence.effectCounts)
   }
 
-  private func result(of expectation: Expectation) -> ExpectationResult {
+  func result(of expectation: Expectation) -> ExpectationResult {
     var result = ExpectationResult(expectation: expectation, violatedBy: [])
     switch expectation {
     case .once(let name):
@@ -91,7 +91,7 @@ struct ExpectationJudge {
     }
   }
 
-  private func require(_ name: NameID, in result: inout ExpectationResult) {
+  func require(_ name: NameID, in result: inout ExpectationResult) {
     let isOnce = result.expectation == .once(name)
     for row in outcome.rows {
       let violations = result.violatedBy.count

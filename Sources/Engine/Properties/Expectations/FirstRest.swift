@@ -54,6 +54,7 @@ extension Judgement {
   func followed(by last: Judgement) -> Judgement {
     var whole = self
     whole.reached += last.reached.filter { !reached.contains($0) }
+    whole.unlisted += last.unlisted.filter { !unlisted.contains($0) }
     var added: [Anomaly] = []
     let known = Set(anomalies.map(\.identity))
     for result in last.expectations where !result.holds {

@@ -23,8 +23,8 @@ struct TermCatalogue: Sendable {
     where implication.isAlways || implication.terms.contains(where: \.isSignal) {
       // A signal of one trigger covers another only if they owe one effect between them.
       let common =
-        implication.consequence.isSignal
-        ? values.field(of: implication.condition, in: graph) : graph.field(of: implication)
+        implication.consequence.isSignal && implication.scope == nil
+        ? values.field(of: implication.condition, in: graph) : values.implicationFields[position]
       let isShared = common.map(shared.contains) == true
       sides += zip(implication.terms, [true, false]).map { term, isCondition in
         let field = values.field(of: term, in: graph)
@@ -34,17 +34,7 @@ struct TermCatalogue: Sendable {
   }
 }
 
-extension Expectations.Term {
-  var isSignal: Bool { if case .signal = self { true } else { false } }
-}
-
 extension EffectCatalogue {
-  /// True if all triggers of the load have one value of the field that counts the effect, or else of its key. One of
-  /// them can then compensate what another did.
-  func isOfSharedValue(_ name: NameID, at step: StepID) -> Bool {
-    (values.fields[name] ?? graph[step].verb.identity).map(shared.contains) == true
-  }
-
   /// The effects that take this one back.
   ///
   /// - Parameter steps: its own step, and the calls above its work.

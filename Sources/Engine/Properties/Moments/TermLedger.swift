@@ -62,7 +62,7 @@ struct TermLedger: Sendable {
   ) {
     let graph = catalogue.graph
     let names = IdentifierSet([effect.name] + catalogue.names[effect.step.index])
-    let isOfSharedValue = catalogue.isOfSharedValue(effect.name, at: effect.step)
+    let isOfSharedValue = catalogue.values.agreed.contains(effect.name)
     func isUndone(_ fact: TermValues.Fact) -> Bool {
       (fact.value.root == change.root || isOfSharedValue && fact.isOfSharedValue)
         && fact.compensations.intersects(names)

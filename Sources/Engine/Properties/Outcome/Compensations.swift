@@ -24,10 +24,16 @@ struct Compensations {
   }
 
   private func isUndone(_ effect: EffectRecord, by rule: Expectations.Compensation, under root: UInt64) -> Bool {
+    isUndone(effect, by: rule) { evidence.effects(named: $0, under: root) }
+      || [rule.effect, rule.undoneBy].allSatisfy(catalogue.values.agreed.contains)
+        && isUndone(effect, by: rule) { evidence.effects(named: $0) }
+  }
+
+  private func isUndone(_ effect: EffectRecord, by rule: Expectations.Compensation, among effects: (NameID) -> [Int])
+    -> Bool
+  {
     let item = evidence.item(of: effect)
-    func own(_ name: NameID) -> [Int] {
-      evidence.effects(named: name, under: root).filter { evidence.counts($0, for: item) }
-    }
+    func own(_ name: NameID) -> [Int] { effects(name).filter { evidence.counts($0, for: item) } }
     let later = own(rule.undoneBy).filter { ledger.effects[$0].lastAt > effect.lastAt }
     // The compensation may count by another key; then as many must exist as there are effects to undo.
     return later.contains { ledger.effects[$0].identity.key == effect.identity.key }

@@ -65,6 +65,8 @@ struct Gaps {
   private let ledger: WorkLedger
   private let catalogue: EffectCatalogue
   private var byRoot = LookupTable<UInt64, [Gap]>()
+  /// By effect, the work of sweeps that has declined it.
+  private var declines = LookupTable<NameID, [(lineage: Lineage, at: EventStep)]>()
   /// Indexed by work: the records that started it.
   private var records: [[Int]]
   /// Indexed by work, for unfinished work. Callers come first, so that a chain of calls is walked once.
@@ -97,6 +99,25 @@ struct Gaps {
   }
 
   subscript(root: UInt64) -> [Gap] { byRoot[root] ?? [] }
+
+  /// The gaps before an effect. One that was lost is only skipped once a later attempt has declined the effect.
+  func open(before name: NameID, under root: UInt64) -> [Gap] {
+    self[root].filter { $0.effects.contains(name) }.map { gap in
+      var gap = gap
+      let isLost = gap.state == .lost && gap.confusion == nil || gap.state == .ignored
+      if isLost, isDeclined(name, for: Lineage(root: root, items: gap.items), after: gap.step) { gap.state = .skipped }
+      return gap
+    }
+  }
+
+  /// True if work that a sweep started for the same value has declined the effect since then.
+  func isDeclined(_ name: NameID, for lineage: Lineage, after step: EventStep) -> Bool {
+    guard let declines = declines[name], !catalogue.copied.contains(name) else { return false }
+    return declines.contains { decline in
+      let isSameValue = decline.lineage.root == lineage.root || catalogue.values.common.contains(name)
+      return decline.at > step && isSameValue && !graph.areSiblings(decline.lineage.items, lineage.items)
+    }
+  }
 
   /// The channel whose record the holder consumes.
   func channel(of gap: Gap) -> ChannelID? {
@@ -312,6 +333,7 @@ struct Gaps {
     } else if work.isFinished && gap.state == .skipped || gap.state.isCaught {
       splitOffConfused(.skipped, from: &gap, at: step, in: position)
       if gap.state == .skipped, catalogue.rows.canForget { splitOffForgotten(from: &gap, at: step, in: position) }
+      if gap.state == .skipped { noteDeclines(at: gap, of: step, in: position) }
     }
     if gap.state == .displaced {
       splitOff(
@@ -319,6 +341,18 @@ struct Gaps {
         at: step, in: position)
     }
     if !gap.effects.isEmpty { add(gap, .step(step, work: position), gap.effects, to: work.unit.root) }
+  }
+
+  private mutating func noteDeclines(at gap: Gap, of step: StepID, in position: Int) {
+    guard !catalogue.rows.flow.scans.isEmpty else { return }
+    let starters = sequence(first: position) { [evidence] work in
+      evidence.start(of: work).flatMap { $0.work < work ? $0.work : nil }
+    }
+    guard starters.contains(where: { graph[ledger.works[$0].unit.handler].isVisit }) else { return }
+    let work = ledger.works[position]
+    for name in gap.effects.elements where evidence.blame(for: name, at: step, in: position, item: gap.items) == .declined {
+      declines.update(name, default: []) { $0.append((Lineage(root: work.unit.root, items: gap.items), work.finishedAt)) }
+    }
   }
 
   /// Moves the effects that another value's key or row has skipped to a gap of their own, which is lost.

@@ -22,6 +22,8 @@ enum Blame: Comparable {
   case otherValue
   /// An earlier attempt of this work wrote the row and never came to the step, so they are lost.
   case ownClaim
+  /// Nobody has written the row. This work does not owe them, but it says nothing about other attempts.
+  case nothingToDo
   /// The design does not want them for this work.
   case declined
 }
@@ -42,7 +44,8 @@ extension Evidence {
       if let name, isForOtherValue(fork, of: name, own) {
         return isRefused(name, own, at: fork, hasActed: cause.hasActed || isHandled) ? decline : .otherValue
       }
-      guard let write = fork.writer, !isInputOfAttempt(write, to: cause, of: work) else { return decline }
+      guard let write = fork.writer else { return cause.canEndWork ? .nothingToDo : nil }
+      guard !isInputOfAttempt(write, to: cause, of: work) else { return decline }
       let writer = ledger.works[write.work.index].unit.handler
       let owesSame = catalogue.reach[writer.index].intersects(catalogue.flow.effects(of: step, hasBegun: true))
       return owesSame || descent(of: write, from: ledger.works[work].unit.handler) != nil ? .otherAttempt : decline

@@ -21,7 +21,9 @@ final class RequestResults {
   init(_ outcome: Outcome, _ excuses: Excuses, anomalies: [Anomaly]) {
     self.outcome = outcome
     self.excuses = excuses
-    self.anomalies = Dictionary(grouping: anomalies.filter { $0.code != .dup && $0.code != .orphan }, by: \.root)
+    // A repeat changes no result.
+    let relevant = anomalies.filter { $0.code != .dup && $0.code != .orphan && !outcome.evidence.isCountedTwice($0) }
+    self.anomalies = Dictionary(grouping: relevant, by: \.root)
   }
 
   /// One for each request.
@@ -148,6 +150,22 @@ final class RequestResults {
 }
 
 extension Evidence {
+  /// True for a counter that misses its `ends`, and would meet them if no work had repeated its `add`.
+  fileprivate func isCountedTwice(_ anomaly: Anomaly) -> Bool {
+    guard anomaly.reason == .rowStuck, case .row(let row, let state) = anomaly.subject,
+      let history = history(of: row, under: anomaly.root, item: anomaly.lineage.items)
+    else { return false }
+    let writes = history.entries.compactMap { entry in entry.writer.map { ($0.work, $0.step, entry.items) } }
+    let surplus = writes.grouped { [UInt64($0), UInt64($1.index), $2.raw] }.reduce(0) { sum, same in
+      guard case .add(let amount) = graph[same[0].1].row?.change,
+        graph.mostExecutions(of: same[0].1) == 1 || same[0].2 != .none
+      else { return sum }
+      return sum + Int(amount) * (same.count - 1)
+    }
+    let without = RowState(raw: Int32(clamping: Int(state.raw) - surplus))
+    return graph.expectations.ends.contains { $0.row == row && $0.states.contains(without) }
+  }
+
   /// How often each effect that a scenario counts was applied.
   var effectCounts: LookupTable<NameID, Int> {
     var counts = LookupTable<NameID, Int>()

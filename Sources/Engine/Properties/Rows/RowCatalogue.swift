@@ -6,19 +6,12 @@ struct RowCatalogue: Sendable {
   /// Handlers that may succeed without some of their steps: through a `stop`, a row's branch, or because other work
   /// performs them.
   private(set) var skipping = IdentifierSet<HandlerID>()
-  /// The steps under a `found` or `missing` branch on a row that triggers share. Any one trigger runs them for all.
+  /// The steps that follow a row which the requests share. Any one request runs them for all.
   private(set) var guarded = IdentifierSet<StepID>()
-  /// The effects of those steps.
-  private(set) var guardedEffects = IdentifierSet<NameID>()
-  /// The fields whose equal values mean that two triggers request the same work: those of a declared row, and those
-  /// that select a row whose `found` or `missing` branch does more than write that row.
-  private var workFields = IdentifierSet<NameID>()
-  /// The steps whose key is such a field, or the field by which `once` counts their own effects.
+  /// The steps whose key the requests share because they ask for the same work.
   private(set) var keyedByWork = IdentifierSet<StepID>()
-  /// The effects that should be applied once in total, by any one of the triggers, rather than once per trigger.
-  private(set) var commonEffects = IdentifierSet<NameID>()
-  /// The names of the database rows that all triggers of the load access with the same key.
-  private(set) var sharedRows = IdentifierSet<NameID>()
+  /// The effects that any one of the requests may apply for all: `ValueCatalogue.common`, and those of such steps.
+  private(set) var commonEffects: IdentifierSet<NameID>
 
   let flow: RowFlow
   /// True if some row expires or is in memory.
@@ -26,73 +19,40 @@ struct RowCatalogue: Sendable {
   /// The stream jobs whose rows go back to a checkpoint, so that a replay can take other branches.
   let rewindingJobs: IdentifierSet<NodeID>
 
-  init(_ index: GraphIndex, shared: [NameID]) {
+  init(_ index: GraphIndex, values: ValueCatalogue, shared: [NameID]) {
     let graph = index.graph
     flow = RowFlow(index)
     canForget = graph.rows.contains(where: \.canForget)
     rewindingJobs = IdentifierSet(
       graph.rows.compactMap(\.owner).filter { graph[$0].kind == .stream && graph[$0].state == .rewound })
-    for entry in graph.expectations.oncePerValue where shared.contains(entry.field) {
-      commonEffects.insert(entry.effect)
-    }
+    commonEffects = values.common
+    // A load that shares an ordering key alone asks only whether the effects with another field survive it.
+    let workFields = shared.isEmpty ? [] : index.workFields + graph.coarseKeys
     for (id, step) in zip(graph.stepIDs, graph.steps) {
-      if step.verb.isStop || step.verb.isUnconfirmed { skipping.insert(step.handler) }
-      if flow.followsRow(step.handler) { addWork(at: id, in: graph, shared: shared) }
-      guard let access = step.row, let name = step.rowName else { continue }
-      if !access.branches.isEmpty { skipping.insert(step.handler) }
-      guard shared.contains(access.field) else { continue }
-      sharedRows.insert(name)
-      for inner in index.steps(guardedBy: id) where access.declared == nil {
-        guarded.insert(inner)
-        let verb = graph[inner].verb
-        if let effect = verb.ownEffect { guardedEffects.insert(effect) }
-        // A branch that only creates the row (get-or-create) does not make two triggers' later work the same work.
-        let isWork = verb.ownEffect.map { $0 != name } ?? (verb.callee != nil || verb.output != nil)
-        if isWork || verb.endsHandler && graph[inner].parent == id { workFields.insert(access.field) }
+      let canSkip = step.verb.isStop || step.verb.isUnconfirmed || step.row?.branches.isEmpty == false
+      if canSkip || flow.followsRow(step.handler) { skipping.insert(step.handler) }
+      if flow.fields(followedBy: step.handler).contains(where: shared.contains),
+        step.effect.map(values.common.contains) ?? (graph.mostExecutions(of: id) == 1)
+      {
+        guarded.insert(id)
       }
-    }
-    workFields.formUnion(IdentifierSet(graph.nodes.compactMap(index.fieldOfSameWork).filter(shared.contains)))
-    guard !workFields.isEmpty || !commonEffects.isEmpty else { return }
-    for (id, step) in zip(graph.stepIDs, graph.steps) {
-      guard let key = step.verb.identity, shared.contains(key),
-        workFields.contains(key) || index.isCounted(id, by: key)
+      if let access = step.row, access.declared == nil, shared.contains(access.field) {
+        guarded.formUnion(IdentifierSet(index.steps(guardedBy: id)))
+      }
+      guard let key = step.verb.identity, shared.contains(key), workFields.contains(key) || index.isCounted(id, by: key)
       else { continue }
       keyedByWork.insert(id)
-      // An effect with a counting field is common only if the triggers share that field.
-      if let name = step.verb.ownEffect, graph.expectations.countingField(of: name) == nil {
-        commonEffects.insert(name)
-      }
+      // An effect with a counting field is common only if the requests share that field.
+      if let name = step.verb.ownEffect, values.fields[name] == nil { commonEffects.insert(name) }
     }
-    // A handler with a once-in-total effect may skip it, because another trigger's work can apply it instead.
+    // A handler may skip a common effect, because the work of another request can apply it instead.
     for step in graph.steps where step.verb.ownEffect.map(commonEffects.contains) == true {
       skipping.insert(step.handler)
     }
   }
-
-  /// A step around a declared row is work for the row, which any trigger or scan may do.
-  private mutating func addWork(at step: StepID, in graph: Graph, shared: [NameID]) {
-    skipping.insert(graph[step].handler)
-    let effect = graph[step].effect
-    guard let field = effect.flatMap(graph.expectations.countingField) ?? flow.countingField(of: step),
-      shared.contains(field)
-    else { return }
-    guarded.insert(step)
-    if field == flow.rowField(of: step) { workFields.insert(field) }
-    guard let effect else { return }
-    guardedEffects.insert(effect)
-    commonEffects.insert(effect)
-  }
 }
 
 extension GraphIndex {
-  /// The field by which a node with `busy` takes two starts for the same work; nil if another key tells them apart.
-  fileprivate func fieldOfSameWork(at node: Node) -> NameID? {
-    guard node.busy != .wait else { return nil }
-    let starts = graph.stepIDs.filter { receivers(of: $0).contains(where: node.handlers.contains) }
-    let keys = starts.compactMap { graph[$0].verb.identity }.filter { !graph.isFresh($0) }
-    return keys.allSatisfy { $0 == node.serial } ? node.serial : nil
-  }
-
   /// True if `once` counts the step's effect by the field. A call or message has to lead to such an effect, and to no
   /// required one that is counted in another way.
   fileprivate func isCounted(_ step: StepID, by field: NameID) -> Bool {

@@ -46,12 +46,13 @@ func brokenImplications(_ evidence: Evidence) -> [Anomaly] {
     let fields = implication.terms.map { evidence.catalogue.values.field(of: $0, in: evidence.graph) }
     let reported = Set(
       evidence.ledger.terms.all.filter { $0.implication == position }.compactMap(\.breach?.change.root))
-    return evidence.rootGroups(by: evidence.graph.field(of: implication)).filter(reported.isDisjoint).compactMap {
-      roots in
-      evidence.judgedItems(of: fields, under: roots).lazy.compactMap {
-        breach(of: position, among: roots, item: $0, evidence)
-      }.first
-    }
+    return evidence.rootGroups(by: evidence.catalogue.values.implicationFields[position]).filter(reported.isDisjoint)
+      .compactMap {
+        roots in
+        evidence.judgedItems(of: fields, under: roots).lazy.compactMap {
+          breach(of: position, among: roots, item: $0, evidence)
+        }.first
+      }
   }
 }
 
@@ -120,7 +121,7 @@ extension Evidence {
     }.first
   }
 
-  /// True for lost work that a scan has made up for: all its effects exist, and its rows have ended as they should.
+  /// True for lost work that a scan has made up for: its effects exist or were declined, and its rows have ended as they should.
   func isRepairedByScan(_ anomaly: Anomaly) -> Bool {
     guard anomaly.code == .lost, let handler = anomaly.handler else { return false }
     let histories = graph.rows.indices.map { self.histories(of: $0, under: anomaly.root, item: anomaly.lineage.items) }
@@ -130,7 +131,10 @@ extension Evidence {
       guard !graph[graph[step].handler].isVisit || graph[step].handler == handler else { return true }
       guard graph.isLastingTransition(step), let row = graph[step].row?.declared else {
         guard graph[step].verb.output == nil else { return true }
-        return catalogue.names[step.index].allSatisfy { !effects(named: $0, for: anomaly.root).isEmpty }
+        return catalogue.names[step.index].allSatisfy {
+          !effects(named: $0, for: anomaly.root).isEmpty
+            || gaps.isDeclined($0, for: anomaly.lineage, after: anomaly.step)
+        }
       }
       let states = histories[row].map(\.last.state)
       return !states.isEmpty
@@ -186,7 +190,7 @@ extension Evidence {
     switch term {
     case .effect(let name):
       let standing = roots.flatMap { effects(named: name, under: $0) }.filter {
-        !isUndone[$0] && counts($0, for: item) && !isUndoneByAnotherTrigger($0)
+        !isUndone[$0] && counts($0, for: item)
       }
       return standing.max().map { (ledger.effects[$0].works.last, ledger.effects[$0].lastAt) }
     case .signal(let name): return taking(of: name, among: roots, item: item).map { ($0.work, $0.at) }
@@ -196,17 +200,6 @@ extension Evidence {
       let entries = roots.compactMap(ledger.root).flatMap(entryHandlers)
       let isMeant = !isCondition || entries.contains { catalogue.rows.flow.rows(startedAt: $0).has(row) }
       return isMeant && states.contains(graph.rows[row].initial) ? (nil, 0) : nil
-    }
-  }
-
-  private func isUndoneByAnotherTrigger(_ position: Int) -> Bool {
-    let effect = ledger.effects[position]
-    guard catalogue.canUndo, catalogue.isOfSharedValue(effect.identity.name, at: effect.step) else { return false }
-    let names = graph.expectations.compensatedBy.filter { isNamed($0.effect, position) }.map(\.undoneBy)
-    return names.flatMap { effects(named: $0) }.contains { other in
-      let later = ledger.effects[other]
-      return later.identity.root != effect.identity.root && later.lastAt > effect.lastAt
-        && catalogue.isOfSharedValue(later.identity.name, at: later.step) && counts(other, for: item(of: effect))
     }
   }
 

@@ -22,7 +22,7 @@ func confusedValues(_ evidence: Evidence) -> [Anomaly] {
   }
 }
 
-/// Decides whether work was taken for that of another value (docs/judge.md#for-which-value-an-effect-is-owed).
+/// Decides whether work was taken for that of another value (docs/judge.md#why-work-skipped-it).
 extension Evidence {
   /// True if the key that a receiver recognised at this step does not tell the values of the effect apart.
   ///
@@ -33,8 +33,8 @@ extension Evidence {
       // A run that is shared under the item's own key may have yet to apply the effect.
       return graph[step].verb.callee == nil || graph.items(item, deciding: graph[step].verb.identity) != item
     }
-    guard let field = catalogue.values.fields[name], graph.itemField(field) == nil else { return false }
-    return isSharedOnPurpose && catalogue.values.stated.contains(name) && !catalogue.shared.contains(field)
+    guard let field = graph.expectations.value(of: name)?.field, graph.itemField(field) == nil else { return false }
+    return isSharedOnPurpose && catalogue.values.strict.contains(name) && !catalogue.shared.contains(field)
   }
 
   func isRequired(_ name: NameID) -> Bool {
@@ -46,8 +46,8 @@ extension Evidence {
     guard isRequired(name), let access = graph[fork.branch.step].row, let rival = fork.rival else { return false }
     let isCounter = graph.isCounter(at: fork.branch.step)
     guard let field = catalogue.values.fields[name] else {
-      // Each item owes such an effect, but nothing says that another request does.
-      return rival.root == own.root && !isCounter && isApplied(name, for: rival)
+      let isOtherWork = rival.root == own.root || !catalogue.values.agreed.contains(name)
+      return isOtherWork && !isCounter && isApplied(name, for: rival)
     }
     guard field != access.field else { return false }
     let value = catalogue.countedValue(of: name, for: own)
@@ -67,7 +67,30 @@ extension Evidence {
   ///   is not enough where the file says that each value needs the effect.
   func isRefused(_ name: NameID, _ own: Lineage, at fork: Fork, hasActed: Bool) -> Bool {
     let isNamed = catalogue.values.stated.contains(name) || graph.itemField(catalogue.values.fields[name]) != nil
-    return hasActed && (!isNamed || graph.isCounter(at: fork.branch.step))
+    if hasActed, !isNamed || graph.isCounter(at: fork.branch.step) { return true }
+    let alternatives = graph.expectations.exclusive.filter { $0.contains(name) }.joined().filter { $0 != name }
+    return alternatives.contains { other in
+      effects(named: other, under: own.root).contains {
+        !graph.areSiblings(ledger.effects[$0].identity.items, own.items)
+      }
+    } || ledger.root(own.root).map { toldFailed($0) != nil || isAnswered($0, without: name) } == true
+  }
+
+  /// True if the caller of the request got an answer that no path with the effect gives.
+  private func isAnswered(_ root: RootRecord, without name: NameID) -> Bool {
+    guard let paths = catalogue.paths, let entry = root.work else { return false }
+    let calls = ledger.works[entry].calls.map { ledger.calls[$0] }.filter {
+      $0.outcome == .answered && catalogue.flow.effects(of: $0.step, hasBegun: true).contains(name)
+    }
+    let isCalled = root.timer == nil && graph[ledger.works[entry].unit.handler].channels.isEmpty
+    let answering = isOutside(ledger.works[entry].unit.handler) ? calls.flatMap(\.callees) : isCalled ? [entry] : []
+    let steps = graph.stepIDs.filter { catalogue.names[$0.index].contains(name) }
+    return answering.map { ledger.works[$0] }.contains { work in
+      let replies = work.begun.elements.compactMap { step -> String? in
+        if case .reply(let answer) = graph[step].verb { graph[answer] } else { nil }
+      }
+      return paths.isAnswer(replies.first ?? NamedAnswer.implicitReply, of: work.unit.handler, onlyWithout: steps)
+    }
   }
 
   /// The effects that this write leaves to a scan, which visits the row only for another value of theirs.

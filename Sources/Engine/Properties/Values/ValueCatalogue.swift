@@ -1,10 +1,18 @@
 import Primitives
 import ProgressGraph
 
-/// Says for which value each effect is owed (docs/judge.md#for-which-value-an-effect-is-owed).
+/// The values of the effects under one load (docs/judge.md#the-value-of-an-effect).
 struct ValueCatalogue: Sendable {
-  /// The field that counts each effect, if it is not its trigger. For lookup only.
+  /// The field that counts each effect, if it is not its request. For lookup only.
   private(set) var fields: [NameID: NameID] = [:]
+  /// The effects in whose field all requests of the load agree, so that they can form a group or undo each other.
+  private(set) var agreed = IdentifierSet<NameID>()
+  /// The effects for which all requests of the load are the same work, which any of them or a sweep may do.
+  private(set) var common = IdentifierSet<NameID>()
+  /// The effects that must happen for each value of their field, whichever key skips them.
+  private(set) var strict = IdentifierSet<NameID>()
+  /// Indexed by implication: `Graph.field(of:)`.
+  let implicationFields: [NameID?]
   /// The innermost field of the waits for each signal, where they agree. For lookup only.
   private var signalFields: [NameID: NameID] = [:]
   /// The effects whose field the file states.
@@ -17,8 +25,8 @@ struct ValueCatalogue: Sendable {
   /// True if a key or a row can stand for several values of some effect.
   private(set) var canConfuseValues = false
 
-  /// - Parameter names: indexed by step, those of its own effect.
-  init(_ index: GraphIndex, names: [[NameID]]) {
+  /// - Parameter shared: the fields that have one value in all requests of the load.
+  init(_ index: GraphIndex, shared: [NameID]) {
     let graph = index.graph
     hasItems = !graph.itemFields.isEmpty
     itemSteps = graph.stepIDs.map { graph.itemSteps(around: $0).reversed() }
@@ -26,24 +34,27 @@ struct ValueCatalogue: Sendable {
       let own = step.verb.forks ? nil : step.itemField
       return graph.itemField(own ?? around.last.flatMap { graph[$0].itemField })?.level
     }
-    if hasItems {
-      let scopes = ItemScopes(index)
-      func innermostFields(of names: (StepID) -> [NameID]) -> [NameID: NameID] {
-        var found: [NameID: NameID] = [:]
-        let uses = graph.stepIDs.flatMap { step in names(step).map { (name: $0, step: step) } }
-        for same in uses.grouped(by: \.name) {
-          let innermost = same.map { scopes.innermostField(at: [$0.step])?.name }.withoutRepeats
-          if innermost.count == 1 { found[same[0].name] = innermost[0] }
-        }
-        return found
+    implicationFields = graph.expectations.implies.map(graph.field(of:))
+    canConfuseValues = hasItems || !shared.isEmpty
+    let sharesCoarseKey = !shared.isEmpty && graph.coarseKeys.contains(where: shared.contains)
+    for value in graph.expectations.values {
+      if value.isOncePerValue || value.source == .item { fields[value.effect] = value.field }
+      if value.isStated { stated.insert(value.effect) }
+      if value.isStated || value.source == .key && sharesCoarseKey && !shared.contains(value.field) {
+        strict.insert(value.effect)
       }
-      fields = innermostFields { names[$0.index] }
-      signalFields = innermostFields { graph[$0].verb.awaitedSignals }
+      if value.isOncePerValue, shared.contains(value.field) { common.insert(value.effect) }
     }
-    let counted = graph.expectations.oncePerValue
-    for entry in counted.reversed() { fields[entry.effect] = entry.field }
-    stated = IdentifierSet(counted.filter(\.isStated).map(\.effect))
-    canConfuseValues = hasItems || !counted.isEmpty && graph.contendedFields.count > 1
+    guard canConfuseValues else { return }
+    let effects = (graph.expectations.values.map(\.effect) + graph.steps.compactMap(\.rowName)).withoutRepeats
+    agreed = IdentifierSet(effects.filter { graph.groupingField(of: $0).map(shared.contains) == true })
+    guard hasItems else { return }
+    let scopes = ItemScopes(index)
+    let waits = graph.stepIDs.flatMap { step in graph[step].verb.awaitedSignals.map { (name: $0, step: step) } }
+    for same in waits.grouped(by: \.name) {
+      let innermost = same.map { scopes.innermostField(at: [$0.step])?.name }.withoutRepeats
+      if innermost.count == 1 { signalFields[same[0].name] = innermost[0] }
+    }
   }
 
   func field(of term: Expectations.Term, in graph: Graph) -> NameID? {

@@ -246,6 +246,8 @@ public struct Judgement: Equatable, Sendable {
   public var reached: [Sometimes]
   /// What became of the requests at the first rest; empty before it.
   public var requests: [RequestGroup] = []
+  /// What the run breaks of the defaults that a list has replaced.
+  public var unlisted: [UnlistedViolation] = []
   /// As `Evidence.effectCounts`, at the first rest. For lookup only.
   var effectCounts = LookupTable<NameID, Int>()
 

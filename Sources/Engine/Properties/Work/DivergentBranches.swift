@@ -34,12 +34,11 @@ extension Evidence {
   }
 }
 
-/// Declared groups: under one root at most one member may stand, unless different turns of one `choose` took them. Of
-/// rows that all triggers share, at most one under any.
+/// Declared groups: under one root at most one member may stand, unless different turns of one `choose` took them. If
+/// the requests agree in the fields of all members, at most one under any.
 private func excludedPairs(_ evidence: Evidence) -> [Anomaly] {
   let groups = evidence.graph.expectations.exclusive
   guard !evidence.graph.expectations.impliesExclusive, !groups.isEmpty else { return [] }
-  let (sharedRows, commonEffects) = (evidence.catalogue.rows.sharedRows, evidence.catalogue.rows.commonEffects)
   var decisions = [[Decision]](repeating: [], count: evidence.ledger.effects.count)
   for work in evidence.ledger.works(where: { !$0.rare.branchEffects.isEmpty }) {
     for taken in work.rare.branchEffects { decisions[taken.effect].append(taken.decision) }
@@ -53,7 +52,7 @@ private func excludedPairs(_ evidence: Evidence) -> [Anomaly] {
     }
   }
   return groups.enumerated().flatMap { position, group in
-    let isCommon = group.allSatisfy { sharedRows.contains($0) || commonEffects.contains($0) }
+    let isCommon = group.allSatisfy(evidence.catalogue.values.agreed.contains)
     let scopes = isCommon ? [Array(decisions.indices)] : evidence.ledger.roots.map(\.effects)
     return scopes.compactMap { effects -> Anomaly? in
       let members = evidence.members(of: group, among: effects, decisions: decisions)

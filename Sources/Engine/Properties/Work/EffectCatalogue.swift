@@ -109,7 +109,8 @@ package final class EffectCatalogue: @unchecked Sendable {
     }
     let shared = graph.fields(sharedWith: same)
     let index = GraphIndex(graph)
-    rows = RowCatalogue(index, shared: shared)
+    values = ValueCatalogue(index, shared: shared)
+    rows = RowCatalogue(index, values: values, shared: shared)
     self.graph = graph
     self.index = index
     counters = CounterClasses(graph)
@@ -134,15 +135,16 @@ package final class EffectCatalogue: @unchecked Sendable {
     groupBlocks = graph.stepIDs.map { graph[$0].verb.isGroup ? graph.inlineBlocks(of: $0) : [] }
     names = graph.steps.map(index.effectNames)
     flow = EffectFlow(index, names: names)
-    values = ValueCatalogue(index, names: names)
     paths = graph.steps.contains { $0.testsRow || $0.isScan } ? HandlerPaths(index) : nil
     signalLinks = graph.signalLinks
     terms = TermCatalogue(index, values: values, shared: shared)
     branchNames = graph.stepIDs.map { graph.exclusiveBranches(of: $0).map(\.name) }
     hasControlEvents = graph.steps.contains(where: \.hasControlEvents) || graph.nodes.contains { $0.busy != .wait }
     requests = RequestCatalogue(index, names: names, flow: flow)
-    requiredCommonEffects = (graph.expectations.once + graph.expectations.eventually).filter(
-      rows.commonEffects.contains)
+    let expected = graph.expectations
+    requiredCommonEffects =
+      (expected.once + expected.eventually + expected.replaced.once + expected.replaced.eventually)
+      .filter(rows.commonEffects.contains)
     indexSteps()
     indexHandlers()
     recognisedEffects = graph.stepIDs.map(effects(recognisedAt:))

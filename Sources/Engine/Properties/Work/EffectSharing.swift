@@ -75,7 +75,7 @@ extension EffectCatalogue {
         }
       }
     }
-    for entry in graph.expectations.oncePerValue {
+    for entry in graph.expectations.values where entry.isOncePerValue && isExpectedOnce(entry.effect) {
       let steps = graph.stepIDs.filter { names[$0.index].contains(entry.effect) }
       if sharing.isEmpty { sharing = Array(repeating: nil, count: graph.steps.count) }
       for step in steps {
@@ -137,7 +137,8 @@ extension EffectCatalogue {
 
   /// The names under `once` that stand for several effects of one trigger: of a repeated step, or of a fan-out.
   func effectsWithCopies() -> IdentifierSet<NameID> {
-    let once = IdentifierSet(graph.expectations.once.filter { graph.expectations.countingField(of: $0) == nil })
+    let once = IdentifierSet(
+      graph.expectations.once.filter { graph.expectations.value(of: $0)?.isOncePerValue != true })
     let fannedOut = graph.steps.contains(where: \.verb.forks) ? fannedOutNames() : IdentifierSet()
     return IdentifierSet(
       graph.stepIDs.compactMap { step in

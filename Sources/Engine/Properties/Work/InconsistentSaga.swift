@@ -6,25 +6,13 @@ import ProgressGraph
 func splitGroups(_ evidence: Evidence) -> [Anomaly] {
   var anomalies: [Anomaly] = []
   for (position, group) in evidence.graph.expectations.allOrNone.enumerated() {
-    let isCommon = group.allSatisfy(evidence.catalogue.rows.guardedEffects.contains)
+    let isCommon = group.allSatisfy(evidence.catalogue.values.agreed.contains)
     for root in evidence.ledger.roots
     where group.contains(where: { !evidence.effects(named: $0, under: root.root).isEmpty }) {
-      // Triggers that race through one handler with one key may each apply a part of the group.
-      func isDeduplicated(_ name: NameID) -> Bool {
-        evidence.catalogue.isLocalGroup[position] && evidence.catalogue.values.fields[name] == nil
-          && !evidence.effects(named: name).isEmpty && evidence.effects(named: name, under: root.root).isEmpty
-          && root.effects.flatMap { evidence.ledger.effects[$0].works }.flatMap {
-            evidence.ledger.works[$0].rare.recognised
-          }
-          .contains { evidence.catalogue.names[$0.index].contains(name) }
-      }
       func applied(_ name: NameID) -> [Int] {
-        // The row of the trigger that won the race is not the loser's.
-        if !evidence.rejectedWrites(of: name, under: root.root).isEmpty {
-          return evidence.effects(named: name, under: root.root)
-        }
-        return isCommon || isDeduplicated(name)
-          ? evidence.effects(named: name) : evidence.effects(named: name, for: root.root)
+        // The row of the request that won the race is not the loser's.
+        isCommon && evidence.rejectedWrites(of: name, under: root.root).isEmpty
+          ? evidence.effects(named: name) : evidence.effects(named: name, under: root.root)
       }
       let remaining = group.map { applied($0).filter { !evidence.isUndone[$0] } }
       let items = evidence.judgedItems(of: group.map { evidence.catalogue.values.fields[$0] }, under: [root.root])
@@ -74,7 +62,7 @@ func abandonedRuns(_ evidence: Evidence) -> [Anomaly] {
     // A group that is spread is checked above; only those inside one handler are left.
     let judged = covering.filter { !evidence.catalogue.isSpread($0) }
     let left = evidence.effects(ofAbortedRun: index).filter { effect in
-      guard evidence.stands(effect),
+      guard evidence.stands(effect), evidence.catalogue.canBeLeftBehind(evidence.ledger.effects[effect].step),
         evidence.catalogue.index[evidence.ledger.effects[effect].step].role == .forward
       else { return false }
       return covering.isEmpty || judged.joined().contains { evidence.isNamed($0, effect) }
@@ -126,6 +114,20 @@ extension Evidence {
 }
 
 extension EffectCatalogue {
+  /// False for a message whose consumers change nothing that lasts, as when they only pass on a signal.
+  fileprivate func canBeLeftBehind(_ step: StepID) -> Bool {
+    guard graph[step].verb.output != nil, case let consumers = index.receivers(of: step), !consumers.isEmpty else {
+      return true
+    }
+    return index.handlers(below: consumers.map(\.index)).contains { handler in
+      // A consumer without steps stands for work that the design does not describe.
+      graph[handler].steps.isEmpty
+        || index.steps(of: handler).contains {
+          graph[$0].verb.ownEffect != nil || graph[$0].verb.output != nil && index.receivers(of: $0).isEmpty
+        }
+    }
+  }
+
   /// True if one handler has all members, also those that only a failure leads to.
   func isLocal(_ group: [NameID]) -> Bool {
     !isSpread(group)

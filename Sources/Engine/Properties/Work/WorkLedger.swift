@@ -557,16 +557,26 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
     case .effect(let effect):
       // A broker that restarts reports its old records again.
       if let record = effect.record, origins[record] != nil { return }
-      let index = workRecord(of: effect.unit)
-      for read in works[index].rare.reads where !works[index].rare.stale.contains(where: { $0.table == read.table }) {
-        guard let age = freshness.age(of: read.table, missing: read.missing, at: instant), age > read.bound
-        else { continue }
-        works[index].rare.stale.append(StaleDecision(table: read.table, at: step))
+      for index in callers(of: workRecord(of: effect.unit)) {
+        for read in works[index].rare.reads where !works[index].rare.stale.contains(where: { $0.table == read.table }) {
+          guard let age = freshness.age(of: read.table, missing: read.missing, at: instant), age > read.bound
+          else { continue }
+          works[index].rare.stale.append(StaleDecision(table: read.table, at: step))
+        }
+      }
+    case .answered(let unit, _, let request):
+      // A callee without effects has only looked the table up for its caller.
+      guard let callee = requests[request]?.callee.map({ works[$0] }), !callee.rare.reads.isEmpty,
+        catalogue.reach[callee.unit.handler.index].isEmpty
+      else { return }
+      note(unit, step) { work in
+        work.rare.reads.removeAll { own in callee.rare.reads.contains { $0.step == own.step } }
+        work.rare.reads += callee.rare.reads
       }
     case .attached, .accepted, .began, .performed, .ended, .replayed, .chose, .finished, .failed, .strandFailed,
       .aborted, .retrying, .waiting, .timedOut, .signalled, .signalTaken, .due, .missed, .suspended, .checkpointStored,
       .outputAborted, .storedAgain, .passedOver, .client, .compensating, .deduplicated,
-      .outdated, .rewound, .called, .answered, .callFailed, .replied, .replyIgnored, .delivered, .leaseExpired,
+      .outdated, .rewound, .called, .callFailed, .replied, .replyIgnored, .delivered, .leaseExpired,
       .acknowledged, .parked, .dropped, .expired, .started, .row, .rowUpdated, .lock, .recovery, .control, .secondStart:
       break
     }

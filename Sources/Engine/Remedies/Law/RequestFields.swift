@@ -49,11 +49,11 @@ struct RequestFields {
 
   /// True if the file asks for this step only once for each value of the field, so that a second request may skip it.
   func isOnce(_ step: StepID, per field: NameID) -> Bool {
-    let counted = graph.expectations.oncePerValue.first { index.effectNames(of: graph[step]).contains($0.effect) }
-    if let counted, counted.isStated { return counted.field == field }
+    let value = index.effectNames(of: graph[step]).compactMap(graph.expectations.value).first
+    if let value, value.isStated { return value.field == field }
     let hasOtherKey = graph[step].verb.identity.map { $0 != field && !graph.isFresh($0) } ?? false
-    let rowField = counted?.field ?? rows.rowField(of: step) ?? graph[step].row?.field
-    return !hasOtherKey && rowField == field && usesUpRow(by: field, at: step)
+    let followed = rows.fields(followedBy: graph[step].handler) + [graph[step].row?.field].compactMap(\.self)
+    return !hasOtherKey && (value.map { [$0.field] } ?? followed).contains(field) && usesUpRow(by: field, at: step)
   }
 
   /// True if a row of this field stands for the step's work, as a coupon or an order does. A row that many requests use

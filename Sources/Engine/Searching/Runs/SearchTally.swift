@@ -213,6 +213,8 @@ package struct SearchTally: Sendable {
   package private(set) var incidents = BestRuns<RunIncident.Key, Sighting<RunIncident>>()
   /// The results of `QuietLoss`, by their holder.
   package private(set) var quietLosses = BestRuns<HandlerID?, Sighting<RequestGroup>>()
+  /// What the runs that break no expectation break of the replaced defaults.
+  package private(set) var unlisted = BestRuns<UnlistedViolation, Sighting<UnlistedViolation>>()
   /// Empty unless a tolerance has `under`.
   package private(set) var risks = BestRuns<Risk, Anomaly>()
   /// Empty unless `SearchOptions.notesHarms`.
@@ -276,6 +278,9 @@ package struct SearchTally: Sendable {
       for group in QuietLoss.requests(in: run, of: graph, hasShortFault: standing.cause == .shortFault) {
         quietLosses.keep(Sighting(group, in: run), for: group.outcome.holder, standing)
       }
+    }
+    for violation in run.judgement.unlisted where run.path == nil && run.judgement.expectations.allSatisfy(\.holds) {
+      unlisted.keep(Sighting(violation, in: run), for: violation, standing)
     }
     guard toleratesByFault else { return }
     for anomaly in run.judgement.anomalies where !anomaly.isExcused || anomaly.tolerance != nil {
@@ -375,6 +380,7 @@ package struct SearchTally: Sendable {
     excused.merge(other.excused) { $0.same = same ?? $0.same }
     incidents.merge(other.incidents) { $0.same = same ?? $0.same }
     quietLosses.merge(other.quietLosses) { $0.same = same ?? $0.same }
+    unlisted.merge(other.unlisted) { $0.same = same ?? $0.same }
     repeats.merge(other.repeats) { $0.same = same ?? $0.same }
     risks.merge(other.risks) { _ in }
     for var sighting in other.harms {

@@ -116,14 +116,16 @@ struct DesignStructure: Sendable {
     refer(to: handlers?.map(Part.handler) ?? [])
     _ = blank(index.channel(named: graph[name]))
     refer(to: expected.compensatedBy.filter { $0.effect == name }.map { .name($0.undoneBy) })
-    _ = blank(expected.countingField(of: name))
+    _ = blank(expected.value(of: name)?.field)
+    refer(to: graph.workflow.belongsTo.filter { $0.field == name }.map { .name($0.owner) })
     let lists = [expected.once, expected.atMostOnce, expected.eventually, expected.forbidden, graph.workflow.unique]
+    let named = expected.implies.flatMap(\.terms).map(graph.name) + expected.implies.compactMap(\.scope?.field)
     return .name(
       isFresh: graph.isFresh(name), isExpected: lists.map { $0.contains(name) },
       tolerated: expected.tolerate.filter { $0.subject == name }.map {
         .init(anomaly: $0.anomaly, subject: nil, under: $0.under, because: "")
       },
-      unique: (graph.rows.flatMap { [$0.name, $0.field] } + expected.implies.flatMap(\.terms).map(graph.name)).first {
+      unique: (graph.rows.flatMap { [$0.name, $0.field] } + named).first {
         $0 == name
       })
   }

@@ -26,6 +26,11 @@ public enum GraphJSON {
         writer.words("core", graph.workflow.core.map { graph[$0].name })
         writer.field("mustComplete", graph.workflow.mustComplete)
         if !graph.workflow.unique.isEmpty { writer.words("unique", graph.workflow.unique.map { graph[$0] }) }
+        guard !graph.workflow.belongsTo.isEmpty else { return }
+        writer.list("belongsTo", graph.workflow.belongsTo) { writer, link in
+          writer.field("field", graph[link.field])
+          writer.field("owner", graph[link.owner])
+        }
       }
       if !graph.expectations.oncePerValue.isEmpty {
         writer.list("oncePerValue", graph.expectations.oncePerValue) { writer, entry in
@@ -33,6 +38,8 @@ public enum GraphJSON {
           writer.field("by", graph[entry.field])
         }
       }
+      let perRequest = graph.expectations.values.filter { $0.source == .statedRequest }
+      if !perRequest.isEmpty { writer.words("oncePerRequest", perRequest.map { graph[$0.effect] }) }
       if !graph.rows.isEmpty { writeRows(of: graph, to: &writer) }
       let expected = graph.expectations
       if !graph.rows.isEmpty || !expected.implies.isEmpty { writer.words("implies", expected.implies.map(graph.text)) }

@@ -75,6 +75,7 @@ public enum ReportJSON {
       writer.field("name", expectation.name)
       writer.field("holds", expectation.holds)
       writer.field("violatedBy", expectation.violatedBy)
+      if let field = expectation.field { writer.field("by", field) }
       writer.field("scenario", expectation.scenario)
       writer.field("state", expectation.holds ? "held" : expectation.isBroken ? "broken" : "not judged")
       if let reason = expectation.notJudged { writer.field("reason", reason) }

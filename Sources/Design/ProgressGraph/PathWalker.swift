@@ -1,4 +1,4 @@
-import Primitives
+public import Primitives
 
 /// Follows all paths through a handler, and through the work that it calls or sends.
 ///
@@ -251,15 +251,12 @@ final class PathWalker {
 
   /// Applies the step's `on_error` to the paths that have failed.
   private func catching(_ paths: [Path], at step: StepID, _ event: NameID?) -> [Path] {
-    let verb = graph[step].verb
-    guard verb.onError != .fail else { return paths }
-    let fallbacks = graph.blocks(of: step).filter { $0.kind == .fallback }.map(\.steps)
+    guard graph[step].verb.onError != .fail else { return paths }
     return merged(paths).flatMap { path -> [Path] in
       guard case .failed(let error) = path.position.flow else { return [path] }
-      let caught = [path].changing { $0.flow = .running }
-      guard !verb.catches.isEmpty else { return run(fallbacks.first ?? [], caught, event) }
-      let entries = verb.catches.entries(for: error)
-      return entries.flatMap { run(fallbacks[$0], caught, event) } + (entries.isEmpty || error == .fault ? [path] : [])
+      let fallbacks = graph.fallbacks(of: step, for: error)
+      let mayEscape = fallbacks.isEmpty || error == .fault && !graph[step].verb.catches.isEmpty
+      return fallbacks.flatMap { run($0, [path].changing { $0.flow = .running }, event) } + (mayEscape ? [path] : [])
     }
   }
 
@@ -311,13 +308,24 @@ extension [PathWalker.Path] {
   fileprivate var hit: Self { changing { ($0.flow, $0.hasFault) = (.failed(.fault), true) } }
 }
 
-extension [Catch] {
-  /// The positions of the entries that can take the error. A fault can be of any kind.
-  fileprivate func entries(for outcome: CallOutcome) -> [Int] {
-    if case .error(let name?) = outcome, let named = firstIndex(where: { $0.error == .named(name) }) { return [named] }
-    return indices.filter { position in
-      guard case .kind(let kind) = self[position].error else { return false }
-      return outcome == .fault || kind == .failed || kind == .timeout && outcome == .error(nil)
+extension Graph {
+  /// The steps of the `on_error` that takes the error of a `fail` with this text; nil if the step lets it through.
+  public func fallback(of step: StepID, forFail reason: NameID) -> [StepID]? {
+    fallbacks(of: step, for: .error(reason)).first
+  }
+
+  /// The entries of `on_error` that can take the error. A fault can be of any kind.
+  fileprivate func fallbacks(of step: StepID, for error: CallOutcome) -> [[StepID]] {
+    let verb = self[step].verb
+    guard case .steps(let steps) = verb.onError else { return verb.onError == .ignore ? [[]] : [] }
+    guard !verb.catches.isEmpty else { return [steps] }
+    var entries = verb.catches.filter { entry in
+      guard case .kind(let kind) = entry.error else { return false }
+      return error == .fault || kind == .failed || kind == .timeout && error == .error(nil)
     }
+    if case .error(let name?) = error, let named = verb.catches.first(where: { $0.error == .named(name) }) {
+      entries = [named]
+    }
+    return entries.map { Array(steps[$0.steps]) }
   }
 }

@@ -315,7 +315,10 @@ struct Gaps {
   /// - Parameter item: nil for a step that is in no `each` or loop with `by`.
   private mutating func addGap(at step: StepID, in position: Int, item: ItemPath?) {
     let work = evidence.record(of: position, item: item)
-    let hasBegun = work.begun.contains(step) || evidence.hasLeftFallback(at: step, in: position, item: item)
+    let hasBegun =
+      work.begun.contains(step) || evidence.hasLeftFallback(at: step, in: position, item: item)
+      || catalogue.index[step].role == .fallback && work.isFinished
+        && shadowPaths(of: position, item: item).contains { $0.row(withholding: step) != nil }
     let effects = catalogue.flow.effects(of: step, hasBegun: hasBegun)
     guard !effects.isEmpty else { return }
     let dependsOnEvent = catalogue.index[step].event != nil && !work.begun.contains(step)
@@ -350,8 +353,11 @@ struct Gaps {
     }
     guard starters.contains(where: { graph[ledger.works[$0].unit.handler].isVisit }) else { return }
     let work = ledger.works[position]
-    for name in gap.effects.elements where evidence.blame(for: name, at: step, in: position, item: gap.items) == .declined {
-      declines.update(name, default: []) { $0.append((Lineage(root: work.unit.root, items: gap.items), work.finishedAt)) }
+    for name in gap.effects.elements
+    where evidence.blame(for: name, at: step, in: position, item: gap.items) == .declined {
+      declines.update(name, default: []) {
+        $0.append((Lineage(root: work.unit.root, items: gap.items), work.finishedAt))
+      }
     }
   }
 

@@ -18,6 +18,8 @@ struct ShadowOutputs {
     /// Nil if it is unknown.
     case state(RowState?)
     case answer(String)
+    /// The text of a `fail`.
+    case error(NameID)
   }
 
   struct Output {

@@ -14,6 +14,10 @@ struct ShadowPath {
   /// The calls and waits that get another answer on the path.
   private var answeredOtherwise = IdentifierSet<StepID>()
   private var endsInFailure = false
+  /// The text of the `fail` with which the path ends, its own or a callee's.
+  private var error: NameID?
+  /// The steps of the `on_error` entries that catch such an error.
+  private var fallbacks = IdentifierSet<StepID>()
   private var reached = IdentifierSet<StepID>()
   /// The branches that the path takes at each step with a row, as positions in `RowAccess.branches`. For lookup only.
   private var branches: [StepID: [Int]] = [:]
@@ -65,9 +69,10 @@ struct ShadowPath {
   // MARK: Following the path
 
   private func isReached(_ step: StepID, for event: NameID?) -> Bool {
-    let isForward = catalogue.index[step].role == .forward && catalogue.index.runs(step, for: event)
-    guard isForward || work.begun.contains(step), !evidence.isPassedBy(step, work) else { return false }
-    guard let parent = graph[step].parent else { return true }
+    let isInFallback = !fallbacks.isEmpty && catalogue.nestings[step.index].contains(where: fallbacks.contains)
+    let isOpen = (catalogue.index[step].role == .forward || isInFallback) && catalogue.index.runs(step, for: event)
+    guard isOpen || work.begun.contains(step), !evidence.isPassedBy(step, work) else { return false }
+    guard let parent = graph[step].parent, !fallbacks.contains(step) else { return true }
     if answeredOtherwise.contains(parent), catalogue.index.block(around: step)?.kind == .fallback { return false }
     guard let branch = catalogue.index[step].branch, let taken = branches[parent] else {
       return reached.contains(parent)
@@ -86,8 +91,8 @@ struct ShadowPath {
   /// Returns false if the handler ends at the step.
   private mutating func take(_ step: StepID) -> Bool {
     guard let access = graph[step].row, !graph[step].isScan else {
-      takeOtherAnswer(at: step)
-      return !catalogue.endsPath(step, of: work)
+      if case .fail(let reason, isRetryable: false) = graph[step].verb, fork != nil { _ = fail(with: reason, at: step) }
+      return takeOtherAnswer(at: step) && !catalogue.endsPath(step, of: work)
     }
     if takeOtherBranches(at: step, access) { return true }
     guard let row = access.declared, let state = state(of: row, at: step) else {
@@ -104,6 +109,14 @@ struct ShadowPath {
       fork = (step, row)
     }
     return isRead || isAccepted || access.otherwise != nil
+  }
+
+  /// Enters the `on_error` that catches the error. Returns false if there is none.
+  private mutating func fail(with reason: NameID, at step: StepID) -> Bool {
+    let entries = ([step] + graph.bodies(around: step)).compactMap { graph.fallback(of: $0, forFail: reason) }
+    error = entries.isEmpty ? reason : nil
+    fallbacks.formUnion(IdentifierSet(entries.first ?? []))
+    return error == nil
   }
 
   /// Nil if the path meets the row as the work did.
@@ -169,25 +182,31 @@ extension ShadowPath {
   /// The ledger has only the time of its last arrival.
   private func hasBeenRetried(_ other: Int) -> Bool { evidence.ledger.works[other].arrivals > 1 }
 
-  /// Leaves the work's own answer if the path can get that too.
-  private mutating func takeOtherAnswer(at step: StepID) {
-    guard let inputs, work.begun.contains(step) else { return }
+  /// Leaves the work's own answer if the path can get that too. Returns false if an error ends the handler.
+  private mutating func takeOtherAnswer(at step: StepID) -> Bool {
+    guard let inputs, work.begun.contains(step) else { return true }
     let signals = graph[step].verb.awaitedSignals
     let arms = signals.isEmpty ? catalogue.branchNames[step.index] : signals.map { graph[$0] }
     let callees = evidence.calls(of: work).map { evidence.ledger.calls[$0] }.filter { $0.step == step }.flatMap(
       \.callees)
     let answers =
       callees.flatMap { inputs[.reply(work: $0)] } + signals.flatMap { inputs[.signal($0, root: work.unit.root)] }
+    if let answer = answers.first, case .error(let reason) = answer.value {
+      branches[step] = []
+      if fork == nil { fork = (step, answer.cause) }
+      return fail(with: reason, at: step)
+    }
     let options = answers.map { answer in arms.firstIndex { answer.value == .answer($0) } ?? arms.count }
     let decided = work.rare.decisions.last { $0.choose == step }?.option
     // A wait for a single signal records no decision.
     let own = decided ?? (signals.isEmpty || work.hasTimedOut ? arms.count : 0)
-    guard let cause = answers.first?.cause, !options.contains(own) else { return }
+    guard let cause = answers.first?.cause, !options.contains(own) else { return true }
     work.rare.decisions.removeAll { $0.choose == step }
     work.rare.decisions += options.map { Decision(choose: step, option: $0, turns: []) }
     branches[step] = options.withoutRepeats
     answeredOtherwise.insert(step)
     if fork == nil { fork = (step, cause) }
+    return true
   }
 
   private func place(ofRowAt step: StepID) -> ShadowOutputs.Place? {
@@ -202,9 +221,12 @@ extension ShadowPath {
 extension ShadowPath {
   private typealias PlacedValue = (place: ShadowOutputs.Place, value: ShadowOutputs.Value)
 
-  /// Empty if the path fails: the row is then a lease, whose expiry only lets the work through.
+  /// A path that fails passes on only its error: the row is then a lease, whose expiry lets the work through.
   var outputs: [(ShadowOutputs.Place, ShadowOutputs.Output)] {
-    guard let fork, !endsInFailure else { return [] }
+    guard let fork else { return [] }
+    guard !endsInFailure else {
+      return error.map { [(.reply(work: position), .init(value: .error($0), work: position, cause: fork.row))] } ?? []
+    }
     let steps = catalogue.index.steps(of: work.unit.handler).filter { $0 >= fork.step }
     let omitted = steps.filter { isDoneOnPath($0) && !isDoneByWork($0) }
     let added = steps.filter { !isDoneOnPath($0) && isDoneByWork($0) }

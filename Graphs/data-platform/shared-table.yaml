@@ -8,7 +8,7 @@ channels:
 nodes:
   web: {kind: client, do: [{call: shop, retry: 3}]}
   shop: {team: orders, do: [{tx: [{write: order}, {publish: orders}]}]}
-  replenish: {team: purchasing, trigger: every 1h, do: [{read: orders_table, max_age: 5m}, {effect: purchase}]}
+  replenish: {team: purchasing, trigger: every 1h, do: [{read: orders_table, max_age: 5m}, {effect: purchase, key: period}]}
   books: {team: finance, trigger: every 1h, do: [{read: orders_table, max_age: 5m}, {write: ledger_row}]}
   campaigns: {team: marketing, trigger: every 1h, do: [{read: orders_table, max_age: 5m}, {write: audience}]}
 workflow: {start: web, core: [shop]}

@@ -11,7 +11,7 @@ extension Graph {
     let ofKeys = [uniqueAssumption, ownerAssumption, keyAssumption, secondStartAssumption]
     let others = [
       answerAssumption, responseTimeAssumption, isolationAssumption, freshReadAssumption, delayAssumption,
-      relayAssumption, markerAssumption, updateAssumption, promptnessAssumption,
+      relayAssumption, markerAssumption, turnAssumption, updateAssumption, promptnessAssumption,
     ]
     return (ofKeys + others).compactMap(\.self) + senderAssumptions + assumptionsAboutNodes
   }
@@ -39,6 +39,18 @@ extension Graph {
     }
     guard !waits.isEmpty else { return nil }
     return "no answer at \(list(waits.map(FaultText(graph: self).path))) comes at the last moment (`takes`)"
+  }
+
+  /// Only `by` makes each turn need its own signal.
+  private var turnAssumption: String? {
+    let signals = expectations.implies.filter { !$0.isNegated && $0.consequence.isSignal }.filter { implication in
+      stepIDs.contains { step in
+        self[step].effect == name(in: implication.condition)
+          && nesting(of: step).contains { self[$0].verb.isDecision && self[$0].verb.iterations != nil && self[$0].itemField == nil }
+      }
+    }
+    let names = signals.map { self[name(in: $0.consequence)] }
+    return names.isEmpty ? nil : "one \(list(names)) covers every turn of a loop without `by`"
   }
 
   private var senderAssumptions: [String] {

@@ -23,7 +23,54 @@ extension DesignEditor {
       ]
     }
     let fields = (graph.workflow.unique + graph.usualLoad.same).withoutRepeats
-    return .menu("Expect", choices + fields.map { uniqueness(of: graph[$0]) })
+    let owners = fields.flatMap { field in fields.compactMap { ownership(of: field, by: $0) } }
+    let scopes = effects.flatMap(countingFields(of:)) + graph.expectations.implies.indices.flatMap(scopes(ofImplication:))
+    return .menu("Expect", choices + fields.map { uniqueness(of: graph[$0]) } + owners + scopes)
+  }
+
+  /// The readings of an effect that `once` lists without a field.
+  private func countingFields(of effect: String) -> [Choice] {
+    guard let value = index.name(spelled: effect).flatMap(graph.expectations.value), !value.otherReadings.isEmpty,
+      let position = draft.text[["expect", "once"]]?.elements?.firstIndex(where: { $0.text == effect })
+    else { return [] }
+    return ([value.field] + value.otherReadings).map { field in
+      let (word, scope) = (field.map { graph[$0] } ?? "none", field.map { graph[$0] } ?? "request")
+      return Choice("count \(effect) for each \(scope)", detail: "the file has several readings") {
+        let entry = YamlValue.map([.init(key: effect, value: .string(word))])
+        return edit("count \(effect) for each \(scope)", [.set(.path(["expect", "once"]), "\(position)", entry)], as: .setting)
+      }
+    }
+  }
+
+  private func scopes(ofImplication position: Int) -> [Choice] {
+    let implication = graph.expectations.implies[position]
+    let readings = graph.readings(of: implication)
+    // An entry that repeats another one is not among the implications.
+    guard readings.count > 1, draft.text[["expect", "implies"]]?.elements?.count == graph.expectations.implies.count
+    else { return [] }
+    return readings.map { field in
+      let title = "judge \(graph.text(of: implication)) for each \(field.map { graph[$0] } ?? "request")"
+      return Choice(title, detail: "the file has several readings") {
+        let word = YamlValue.string(field.map { graph[$0] } ?? "none")
+        return edit(title, [.set(.path(["expect", "implies", "\(position)"]), "by", word)], as: .setting)
+      }
+    }
+  }
+
+  /// Nil if the field has another owner already, or the entry would close a cycle.
+  private func ownership(of field: NameID, by owner: NameID) -> Choice? {
+    let path = ["workflow", "belongs_to", graph[field]]
+    let link = "\(graph[field]) belongs to \(graph[owner])"
+    if draft.text[path]?.text == graph[owner] {
+      return Choice("no longer \(link)") {
+        edit("no longer assume that \(link)", [.remove(draft.text.entry(path))], as: .setting)
+      }
+    }
+    guard draft.text[path] == nil, !graph.fields(sharedWith: [owner]).contains(field) else { return nil }
+    return Choice(link, detail: "assume that requests which share the first share the second") {
+      let entry = Operation.set(.path(["workflow", "belongs_to"]), graph[field], .string(graph[owner]))
+      return edit("assume that \(link)", [entry], as: .setting)
+    }
   }
 
   private func uniqueness(of field: String) -> Choice {

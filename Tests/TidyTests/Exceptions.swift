@@ -41,10 +41,10 @@ struct TidyException: Sendable {
       rule: "no-unsafe-sharing", path: "Sources/Engine/GraphNodes/Broker/BrokerMachine.swift", count: 1,
       because: "`CopyOnWrite` clones a shared broker before it is written"),
     TidyException(
-      rule: "no-unsafe-sharing", path: "Sources/Engine/Properties/Work/EffectCatalogue.swift", count: 1,
+      rule: "no-unsafe-sharing", path: "Sources/Engine/Properties/Catalogue/EffectCatalogue.swift", count: 1,
       because: "only its initializer writes to it"),
     TidyException(
-      rule: "no-unsafe-sharing", path: "Sources/Engine/Properties/Work/WorkLedger.swift", count: 1,
+      rule: "no-unsafe-sharing", path: "Sources/Engine/Properties/Ledger/WorkLedger.swift", count: 1,
       because: "`CopyOnWrite` clones a shared ledger before it is written"),
     TidyException(
       rule: "no-unsafe-sharing", path: "Sources/Kernel/ClusterModel/ActionRecord.swift", count: 1,

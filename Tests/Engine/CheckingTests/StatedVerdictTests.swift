@@ -3,6 +3,7 @@ import DesignRules
 import LabEngine
 import LabTesting
 import Primitives
+import ProgressGraph
 import Results
 import Testing
 
@@ -28,7 +29,8 @@ import Testing
   }
 
   @Test(arguments: [
-    ("values/claim-and-key-disagree.yaml", "once: [timetable]"), ("values/status-row-merges-requests.yaml", "once: [answer]"),
+    ("values/claim-and-key-disagree.yaml", "once: [timetable]"),
+    ("values/status-row-merges-requests.yaml", "once: [answer]"),
   ])
   func `each line that HW909 prints ends it`(file: String, written: String) throws {
     let text = try text(of: file)
@@ -59,7 +61,8 @@ import Testing
     ("once: [charge]}\nallow: [{rule: HW202, on: parcel, because: it is cheap}]\nbudgets: {", false),
   ])
   func `the file can accept what a replaced default finds`(expect: String, warns: Bool) throws {
-    let text = try text(of: "values/adding-an-expectation-removes-a-check.yaml").replacing("once: [charge]", with: expect)
+    let text = try text(of: "values/adding-an-expectation-removes-a-check.yaml").replacing(
+      "once: [charge]", with: expect)
     let report = check(text)
     #expect(report.search != nil && report.diagnostics.contains { $0.code == "HW910" } == warns)
   }
@@ -74,6 +77,21 @@ import Testing
       expect: {exclusive: [[idle, busy]]}
       """)
     #expect(report.diagnostics.contains { $0.code == "HW910" && $0.message.contains("ship, cancel") })
+  }
+
+  @Test func `work that was counted twice is not lost`() {
+    let report = check(
+      """
+      rows: {total: {by: id, range: [0, 2], in: tally}}
+      channels: {payments: {kind: topic, key: id}}
+      nodes:
+        bank: {kind: client, do: [{publish: payments}]}
+        tally: {engine: kafka_streams, trigger: payments, do: [{write: total, add: 1}]}
+      workflow: {unique: [id]}
+      expect: {ends: {total: [0, 1]}}
+      scenarios: {replay: {faults: [{crash: tally, at: 5s}], outcome: [STUCK]}}
+      """)
+    #expect(report.scenarios[0].outcome == [.stuck] && report.scenarios[0].requests.map(\.result) == [.done])
   }
 
   private func text(of file: String) throws -> String {
@@ -98,7 +116,7 @@ import Testing
       case "check" where answer == "PASS": #expect(report.verdict(failOn: .error) == .pass, "\(errors)")
       case "check": #expect((errors + kinds).contains(String(answer.dropFirst("FAIL ".count))))
       case "warns": #expect(warnings.contains { $0.contains(answer) })
-      case "assumes": #expect(report.assumptions.contains { $0.contains(answer) })
+      case "assumes": #expect(report.assumptions?.contains { $0.contains(answer) } == true)
       default: #expect(report.scenarios[0].outcome.first?.rawValue ?? "no anomaly" == answer)
       }
     }

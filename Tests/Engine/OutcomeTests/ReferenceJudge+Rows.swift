@@ -78,15 +78,49 @@ extension ReferenceJudge {
       }.map { Violation(reason: "broken", excuse: entry.isNegated ? nil : excuse(ofUnfinished: $0)) }
     }
     for name in graph.expectations.once {
-      let counts = values.map { roots in table.effects.count { $0.name == name && roots.contains($0.unit.root) } }
-      all["once \(graph[name]) by \(graph[graph.rows[0].field])"] = zip(values, counts).filter { $1 != 1 }.map {
-        Violation(reason: "\($1) times", excuse: $1 == 0 ? .notOnPath : nil)
+      all["once \(graph[name]) by \(graph[graph.rows[0].field])"] = values.flatMap { roots in
+        let count = table.effects.count { $0.name == name && roots.contains($0.unit.root) }
+        return count == 0 ? missing(name, of: roots) : count == 1 ? [] : [Violation(reason: "\(count) times")]
       }
     }
     if !graph.expectations.impliesEventually {
       for name in graph.expectations.eventually { all["eventually \(graph[name])"] = missing(name, isOnce: false) }
     }
     return all
+  }
+
+  /// The gaps of all requests with one value, judged together (docs/judge.md#a-missing-effect). A sweep owes nothing.
+  private func missing(_ name: NameID, of roots: [UInt64]) -> [Violation] {
+    let steps = graph.stepIDs.filter { graph[$0].verb.ownEffect == name && !isSweep(graph[$0].handler) }
+    return roots.flatMap { root in
+      let all = steps.flatMap { gaps(before: $0, root, among: roots) }
+      return (all.first { $0.state == .parked }.map { [$0] } ?? all).map { gap in
+        Violation(
+          reason: "\(gap.state) in \(node(gap.holder).name)", excuse: excuse(gap, isOnce: true) ?? timer(root))
+      }
+    }
+  }
+
+  private func isSweep(_ handler: HandlerID) -> Bool { graph[handler].isFiredByTimer || graph[handler].isRepair }
+
+  private func gaps(before step: StepID, _ root: UInt64, among roots: [UInt64]) -> [Gap] {
+    let key = Key(root: root, handler: graph[step].handler)
+    // A sweep can send the work again after an attempt has finished it.
+    if table[key].records.values.contains(where: { $0 != .gone }) { return [unfinished(key)] }
+    return gaps(before: step, root).filter { !isSweep($0.holder.handler) }.map { gap in
+      gap.state == .skipped && metOwnClaim(before: step, in: key, among: roots) ? Gap(state: .lost, holder: key) : gap
+    }
+  }
+
+  /// True if the row that last kept the work from the step was written by an attempt at the same work.
+  private func metOwnClaim(before step: StepID, in key: Key, among roots: [UInt64]) -> Bool {
+    table[key].writesBeforeGuards.contains { test, count in
+      let writer = table.allWrites.prefix(count).last { write in
+        graph[write.step].row?.declared == graph[test].row?.declared && roots.contains(write.unit.root)
+          && write.unit.item == table.item
+      }
+      return test < step && writer.map { Key(root: $0.unit.root, handler: $0.unit.handler) } == key
+    }
   }
 
   /// How many requests can be `done`: at least those that finished all their work, and none with an unfinished row.

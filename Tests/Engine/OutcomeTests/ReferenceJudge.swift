@@ -112,7 +112,7 @@ struct ReferenceJudge {
     }
   }
 
-  private func excuse(_ gap: Gap, isOnce: Bool) -> Excuse? {
+  func excuse(_ gap: Gap, isOnce: Bool) -> Excuse? {
     let root = gap.holder.root
     let isImplied = graph.expectations.impliesEventually
     let isUndone = graph.expectations.compensatedBy.contains { pair in

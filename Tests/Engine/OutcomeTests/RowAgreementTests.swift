@@ -6,8 +6,8 @@ import Results
 import Testing
 
 /// Method: random designs with declared rows run under random faults. The product must break what the reference
-/// breaks without an excuse, and nothing in which the reference finds no violation. The reference also bounds the
-/// results.
+/// breaks without an excuse, and nothing in which the reference finds no violation. On `once` they must agree
+/// exactly. The reference also bounds the results.
 @Suite struct RowAgreementTests {
   @Test(arguments: [false, true])
   func `both judges agree on the states of rows`(hasItems: Bool) {
@@ -20,6 +20,7 @@ import Testing
       // A row in a livelock has no final state.
       if verdicts.anomalies.contains(where: { $0.account?.reason == .rowCycles }) { return .skipped("a livelock") }
       try compare(verdicts, of: run)
+      run.record(verdicts.disagreements.filter { $0.hasPrefix("once") })
       for (name, violations) in verdicts.violations {
         let expectation = try #require(verdicts.expectations.first { $0.name == name })
         let kind = name.prefix { $0 != " " }

@@ -1,5 +1,6 @@
 import Checking
 import EngineTesting
+import GraphNodes
 import LabEngine
 import LabTesting
 import MachineContract

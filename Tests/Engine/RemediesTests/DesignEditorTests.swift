@@ -105,6 +105,26 @@ import Testing
     #expect(try walk(unique, .node("shop"), .expect, "no longer unique").text == text)
   }
 
+  @Test func `a reading and the owner of a field can be stated`() throws {
+    let text = """
+      rows: {seen: {by: school}}
+      nodes:
+        app: {kind: client, do: [{call: planner}]}
+        planner:
+          serial: class
+          do: [{read: seen, found: [{stop: known}]}, {write: seen}, {effect: plan, key: class}, {effect: mail}]
+      workflow: {unique: [class]}
+      expect:
+        once: [plan]
+
+      """
+    let counted = try walk(text, .node("planner"), .expect, "count plan for each class").text
+    #expect(counted == text.replacing("once: [plan]", with: "once: [{plan: class}]"))
+    let owned = try walk(text, .node("planner"), .expect, "class belongs to school").text
+    #expect(load(owned).graph?.workflow.belongsTo.count == 1)
+    #expect(try walk(owned, .node("planner"), .expect, "no longer class belongs to school").text == text)
+  }
+
   @Test func `a deletion removes what depends on it, and turns no check off`() throws {
     let dialog = try walk(Self.shop, .node("pay"), .delete, "the node")
     #expect(!dialog.text.contains("pay") && !dialog.text.contains("all_or_none") && !dialog.text.contains("scenarios"))

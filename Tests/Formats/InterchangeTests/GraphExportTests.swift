@@ -42,6 +42,18 @@ import Testing
     #expect(json.contains(#""each":"2","by":"part""#) && json.contains(#""unique":["id"]"#), "\(json)")
   }
 
+  @Test func `the JSON says for which field each expectation is judged`() throws {
+    let design = """
+      nodes: {shop: {serial: user, do: [{effect: charge, key: id}, {effect: mail, key: user}]}}
+      workflow: {belongs_to: {id: user}}
+      expect: {once: [{charge: none}], implies: [{if: charge, then: mail, by: user}]}
+      """
+    let json = try text(design, .json).filter { !$0.isWhitespace }
+    for part in [#""belongsTo":[{"field":"id","owner":"user"}]"#, #""oncePerRequest":["charge"]"#, "thenmailbyuser"] {
+      #expect(json.contains(part), "\(json)")
+    }
+  }
+
   @Test func theJSONHasTheSettingsOfEachPart() throws {
     let design = """
       channels: {jobs: {product: sqs}}

@@ -46,7 +46,9 @@ extension Graph {
     let signals = expectations.implies.filter { !$0.isNegated && $0.consequence.isSignal }.filter { implication in
       stepIDs.contains { step in
         self[step].effect == name(in: implication.condition)
-          && nesting(of: step).contains { self[$0].verb.isDecision && self[$0].verb.iterations != nil && self[$0].itemField == nil }
+          && nesting(of: step).contains {
+            self[$0].verb.isDecision && self[$0].verb.iterations != nil && self[$0].itemField == nil
+          }
       }
     }
     let names = signals.map { self[name(in: $0.consequence)] }

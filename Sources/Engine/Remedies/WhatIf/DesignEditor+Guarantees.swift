@@ -24,7 +24,8 @@ extension DesignEditor {
     }
     let fields = (graph.workflow.unique + graph.usualLoad.same).withoutRepeats
     let owners = fields.flatMap { field in fields.compactMap { ownership(of: field, by: $0) } }
-    let scopes = effects.flatMap(countingFields(of:)) + graph.expectations.implies.indices.flatMap(scopes(ofImplication:))
+    let scopes =
+      effects.flatMap(countingFields(of:)) + graph.expectations.implies.indices.flatMap(scopes(ofImplication:))
     return .menu("Expect", choices + fields.map { uniqueness(of: graph[$0]) } + owners + scopes)
   }
 
@@ -37,7 +38,8 @@ extension DesignEditor {
       let (word, scope) = (field.map { graph[$0] } ?? "none", field.map { graph[$0] } ?? "request")
       return Choice("count \(effect) for each \(scope)", detail: "the file has several readings") {
         let entry = YamlValue.map([.init(key: effect, value: .string(word))])
-        return edit("count \(effect) for each \(scope)", [.set(.path(["expect", "once"]), "\(position)", entry)], as: .setting)
+        return edit(
+          "count \(effect) for each \(scope)", [.set(.path(["expect", "once"]), "\(position)", entry)], as: .setting)
       }
     }
   }

@@ -67,7 +67,7 @@ import Testing
       rows: {account: {by: account_id, states: [open, closed], initial: open}}
       nodes:
         app: {kind: client, do: [{call: teller}]}
-        teller: {do: [{write: account, from: [open], else: [{stop: closed}]}, {effect: payout, key: transfer_id}]}
+        teller: {do: [{write: account, to: open}, {effect: payout}]}
       expect: {at_most_once: [payout]}
       """)
     #expect(report.contains(/error\[DUP\][^=]*payout by account_id/), "\(report)")

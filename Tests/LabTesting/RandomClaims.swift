@@ -34,6 +34,10 @@ public struct RandomClaims {
   public var statedField: String?
   /// Whether `once` lists `mail`, or only `audit`.
   public var listsMail = true
+  /// An entry of `implies`.
+  public var implication: String?
+  /// Whether the key of `mail` belongs to the field of the row, if they differ.
+  public var hasOwnedKey = false
   /// Whether nodes, rows and lists are in the opposite order, and have other names.
   public var isMirrored = false
 
@@ -71,12 +75,16 @@ public struct RandomClaims {
     func ordered(_ lines: [String]) -> [String] { isMirrored ? lines.reversed() : lines }
     let mail = statedField.map { "{mail: \($0)}" } ?? "mail"
     let once = ordered(["audit"] + (listsMail ? [mail] : []))
+    let workflow =
+      (logsRequests ? ["unique: [request_id]"] : [])
+      + (hasOwnedKey && key == "mail_id" ? ["belongs_to: {mail_id: order_id}"] : [])
+    let implies = implication.map { ", implies: [\($0)]" } ?? ""
     let lines =
       (rows.isEmpty ? [] : ["rows:"] + ordered(rows))
       + (isQueued ? ["channels: {jobs: {kind: queue, dlq: true, redrive: operations}}"] : [])
       + ["nodes:", "  web: {kind: client, do: [\(isQueued ? "{send: jobs}" : "{call: worker.jobs, retry: 3}")]}"]
-      + ordered(nodes) + (logsRequests ? ["workflow: {unique: [request_id]}"] : [])
-      + ["max_outage: 10m", "expect: {once: [\(once.joined(separator: ", "))], all_or_none: []}"]
+      + ordered(nodes) + (workflow.isEmpty ? [] : ["workflow: {\(workflow.joined(separator: ", "))}"])
+      + ["max_outage: 10m", "expect: {once: [\(once.joined(separator: ", "))], all_or_none: []\(implies)}"]
       + ["scenarios: {random: {load: \(load)}}", ""]
     let text = lines.joined(separator: "\n")
     guard isMirrored else { return text }

@@ -27,7 +27,7 @@ public struct Graph: Equatable, Sendable {
   public var itemFields: [ItemField] = []
   /// Nil if the file names none. An `isolation` is then PostgreSQL's, and there is no default level.
   public var database: Database?
-  public var workflow = Workflow()
+  @Boxed public var workflow = Workflow()
   public var expectations = Expectations()
   public var scenarios: [Scenario] = []
   /// One way, between any two machines.

@@ -127,10 +127,19 @@ final class PathWalker {
 
   private func run(_ steps: [StepID], _ paths: [Path], _ event: NameID?) -> [Path] {
     steps.reduce(paths) { paths, step in
-      let running = paths.filter { $0.position.flow == .running }
+      var running = paths.filter { $0.position.flow == .running }
+      if running.isEmpty, row == nil { running = retried(paths, before: step) }
       guard !running.isEmpty, graph[step].when ?? event == event else { return paths }
       return merged(paths.filter { $0.position.flow != .running } + run(step, marking(.step(step), running), event))
     }
+  }
+
+  /// The paths that have ended at a `fail` with `retry: true`. The steps after one are owed, although no path has them.
+  private func retried(_ paths: [Path], before step: StepID) -> [Path] {
+    let errors = index.steps(of: graph[step].handler).compactMap { earlier -> Position.Flow? in
+      if earlier < step, case .fail(let reason, true) = graph[earlier].verb { .failed(.error(reason)) } else { nil }
+    }
+    return paths.filter { errors.contains($0.position.flow) }.changing { ($0.flow, $0.hasFault) = (.running, true) }
   }
 
   private func run(_ id: StepID, _ paths: [Path], _ event: NameID?) -> [Path] {

@@ -67,8 +67,6 @@ private struct ValueRule {
     let order: [Int]
     /// False if the work can repeat the step for one value of the row.
     let isSingle: Bool
-    /// True if the handler itself uses the row.
-    let isInHandler: Bool
   }
 
   /// A handler on the way to a step.
@@ -117,13 +115,22 @@ private struct ValueRule {
     var value = EffectValue(name, by: field, from: row?.source ?? .key)
     let isOwnEffect = steps.contains { graph[$0].effect == name } && !isListedTwice(steps)
     value.isOncePerValue = isOwnEffect && row?.isSingle ?? (!isRowWrite && steps.contains(where: isSingle))
-    let isOfOwnRow =
-      row?.isInHandler == true || steps.contains { flow.fields(followedBy: graph[$0].handler).contains(field) }
-    value.isInName = value.isOncePerValue && isOfOwnRow && !isRowWrite
+    value.isInName = value.isOncePerValue && !isRowWrite && steps.contains { isNamed(by: field, $0) }
     var readings: [NameID?] = claims.map(\.field) + [key].compactMap(\.self) + others.map(\.field)
     if value.source == .row || row?.isPartialClaim == true { readings.append(key) }
     value.otherReadings = readings.withoutRepeats.filter { $0 != field }
     return value
+  }
+
+  /// Stored reports have the field in a name only for a declared row, or for a marker in the handler of a `once`.
+  private func isNamed(by field: NameID, _ step: StepID) -> Bool {
+    if flow.fields(followedBy: graph[step].handler).contains(field) { return true }
+    guard index[step].role == .forward, graph[step].effect.map(graph.expectations.once.contains) == true else {
+      return false
+    }
+    return index.steps(of: graph[step].handler).contains { read in
+      graph[read].readsRow && graph[read].row?.field == field && index.steps(deduplicatedBy: read).contains(step)
+    }
   }
 
   // MARK: Items and keys
@@ -185,8 +192,7 @@ private struct ValueRule {
         isPartialClaim: role == .partialClaim && !isScanned,
         order: [access.field == key ? 0 : 1, isLogOfRequests(row) ? 1 : 0] + distance,
         // Of the copies of a fan-out, a claim in their own handler lets one through.
-        isSingle: isClaim && isInHandler ? graph.mostExecutions(of: step) == 1 : isSingle(step),
-        isInHandler: isInHandler)
+        isSingle: isClaim && isInHandler ? graph.mostExecutions(of: step) == 1 : isSingle(step))
     }
   }
 

@@ -45,7 +45,7 @@ import Testing
 
   @Test(arguments: [
     ("trigger: jobs", "trigger: jobs, ack: before"), ("trigger: jobs", "trigger: jobs, managed: true"),
-    ("{send: done}", "{read: blocked, row: id, found: [{compute: unreached}]}, {send: done}"),
+    ("{send: done}", "{read: blocked, row: id, found: [{effect: unreached, key: id}]}, {send: done}"),
     ("worker: {trigger: jobs", "first: {trigger: jobs, do: [{effect: a, key: id}]}\n  worker: {trigger: jobs.dlq"),
   ])
   func `a run or a gap in the search keeps the error`(_ old: String, _ new: String) throws {

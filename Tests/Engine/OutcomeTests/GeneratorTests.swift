@@ -16,9 +16,11 @@ import Testing
       var keys = SchemaKeys()
       // Parsing is slow, and few designs have one of the last keys.
       let names = unused.compactMap { $0.split(separator: " ").last }
+      var claims = RandomClaims(seed: seed)
+      (claims.hasOwnedKey, claims.implication) = (true, "{if: audit, then: mail, by: order_id}")
       let texts = [
         RandomRun.text(seed: seed), RandomStates.text(seed: seed), RandomItems.text(seed: seed),
-        RandomBlocks.text(seed: seed), RandomJob(seed: seed).text, RandomClients.text(seed: seed),
+        RandomBlocks.text(seed: seed), RandomJob(seed: seed).text, RandomClients.text(seed: seed), claims.text(),
       ]
       for text in texts {
         if names.contains(where: { name in text.withCString { strstr($0, "\(name):") != nil } }) { keys.add(text) }

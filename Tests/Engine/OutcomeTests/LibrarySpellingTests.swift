@@ -31,10 +31,11 @@ import Testing
   }
 
   @Test func `stating the inferred fields changes no verdict in the library`() {
-    compare(Files.library.filter { (try? Files.load($0).graph)?.rows.isEmpty == false }, minimumPercent: 20) {
-      text, graph in
+    let names = Files.library.filter { name in
+      (try? Files.load(name).graph)?.expectations.oncePerValue.contains { !$0.isStated } == true
+    }
+    compare(Sweep.sample(names, small: 5), minimumPercent: 20) { text, graph in
       let expected = graph.expectations
-      guard !expected.impliesOnce, expected.oncePerValue.contains(where: { !$0.isStated }) else { return false }
       let entries = expected.once.map { name in
         expected.countingField(of: name).map { "{\(graph[name]): \(graph[$0])}" } ?? graph[name]
       }

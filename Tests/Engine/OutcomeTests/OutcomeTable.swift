@@ -25,8 +25,6 @@ struct OutcomeTable {
     var ownClaims: Set<StepID> = []
     /// For each guard that met a row, the length of `allWrites` at that time.
     var writesBeforeGuards: [StepID: Int] = [:]
-    /// The calls whose last error was terminal.
-    var refusedCalls: Set<StepID> = []
     var failure: FailureReason?
     /// The machine of each attempt that has not ended.
     var openAttempts: [MachineID] = []
@@ -208,9 +206,7 @@ struct OutcomeTable {
       self[unit].results[step] = .deduplicated
     case .called(let unit, let step, _, _) where self[unit].results[step] == nil: self[unit].results[step] = .called
     case .answered(let unit, let step, _): self[unit].results[step] = .answered
-    case .callFailed(let unit, let step, _, let reason):
-      self[unit].results[step] = .callFailed
-      if reason.isTerminal { self[unit].refusedCalls.insert(step) } else { self[unit].refusedCalls.remove(step) }
+    case .callFailed(let unit, let step, _, _): self[unit].results[step] = .callFailed
     case .row(let access):
       if access.outcome == .wrote { writes.append(access) }
       if access.outcome == .stale { staleWrites.append(access) }

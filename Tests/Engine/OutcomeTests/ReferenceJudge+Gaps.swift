@@ -20,8 +20,7 @@ extension ReferenceJudge {
   func gaps(ofEffect step: StepID, _ root: UInt64) -> [Gap] {
     let isTaken = isTakenForAnother(step, root) && !isOffPath(step, root)
     return gaps(before: step, root).map { gap in
-      let isRefused = lineage(step).contains(where: table[gap.holder].refusedCalls.contains)
-      let isPassedOver = gap.state == .skipped || isRefused && [.handled, .ignored].contains(gap.state)
+      let isPassedOver = [.skipped, .handled, .ignored].contains(gap.state)
       let isLost = isTaken && isPassedOver || isLostByJoin(step, gap)
       return isLost ? Gap(state: .lost, holder: gap.holder) : gap
     }
@@ -56,7 +55,7 @@ extension ReferenceJudge {
       graph[step].verb.key.map(sharedFields.contains) == true || hasCoarseKey(step),
       design[step].role == .forward || work.begun.contains(step)
     {
-      return gap(isShared(step) ? .superseded : .lost)
+      return gap(isShared(step) || hasKeyOfGuard(step) ? .superseded : .lost)
     }
     guard work.isFinished else { return unfinished(key) }
     if let catcher = hasCaughtError(ofCall: step, in: work) ? step : catcher(cuttingOff: step, in: key) {

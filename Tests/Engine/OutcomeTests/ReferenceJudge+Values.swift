@@ -24,7 +24,7 @@ extension ReferenceJudge {
   /// Nil if the effect is counted by its trigger.
   func countingField(of step: StepID) -> NameID? {
     statedField(of: step) ?? design.itemOwners(above: step).last.flatMap { graph[$0].itemField }
-      ?? graph[step].verb.ownEffect.flatMap(graph.expectations.countingField)
+      ?? graph[step].verb.ownEffect.flatMap(graph.expectations.value).flatMap { $0.isOncePerValue ? $0.field : nil }
   }
 
   func statedField(of step: StepID) -> NameID? {
@@ -80,13 +80,18 @@ extension ReferenceJudge {
     return key != graph[owner].itemField
   }
 
+  private func isRequired(_ step: StepID) -> Bool {
+    (graph.expectations.once + graph.expectations.eventually).contains { $0 == graph[step].verb.ownEffect }
+  }
+
   /// True if a row skipped the way to the effect, and was last written for another value of the effect's field.
   func isTakenForAnother(_ effect: StepID, _ root: UInt64) -> Bool {
     let expected = graph.expectations
     let isOptional = expected.optional.contains {
       $0 == graph[effect].verb.ownEffect && !expected.eventually.contains($0)
     }
-    guard !isOptional, let field = countingField(of: effect) else { return false }
+    let field = countingField(of: effect)
+    guard !isOptional, field != nil || isRequired(effect) && !isAgreedOn(effect) else { return false }
     let owed = value(of: field, at: effect, root, table.item)
     return lineage(effect).contains { step in
       table[Key(root: root, handler: graph[step].handler)].writesBeforeGuards.contains { test, count in

@@ -41,7 +41,7 @@ struct ReferenceJudge {
     let expected = graph.expectations
     var all: [String: [Violation]] = [:]
     func counted(_ name: NameID) -> String {
-      graph[name] + (expected.countingField(of: name).map { " by \(graph[$0])" } ?? "")
+      graph[name] + (expected.value(of: name).flatMap { $0.isInName ? " by \(graph[$0.field])" : nil } ?? "")
     }
     for name in expected.once { all["once \(counted(name))"] = repeats(name) + missing(name, isOnce: true) }
     for name in expected.atMostOnce { all["at_most_once \(counted(name))"] = repeats(name) }
@@ -88,7 +88,7 @@ struct ReferenceJudge {
       let hasExpired = roots.flatMap { gaps(before: step, $0) }.contains { longFaultExcuse($0) == .expired }
       let isDone = roots.contains { happened(name, $0) }
       if isShared(step) && isDone
-        || isSkippedForRow && all.allSatisfy({ $0.state == .skipped }) && (isDone || hasExpired)
+        || isSkippedForRow && all.allSatisfy({ $0.state == .skipped }) && (isDone && isAgreedOn(step) || hasExpired)
       {
         return [Violation(reason: "done by another trigger", excuse: .superseded)]
       }
@@ -157,13 +157,10 @@ struct ReferenceJudge {
         && tolerance(codes, graph[step].verb.ownEffect, nil) == nil
     }
     guard table.allEffects.contains(where: { steps.contains($0.step) && $0.unit.root == root }) else { return nil }
-    let done = (steps.allSatisfy(isGuarded) ? roots : [root]).flatMap(remaining).filter { members.contains($0.step) }
+    let done = (steps.allSatisfy(isAgreedOn) ? roots : [root]).flatMap(remaining).filter { members.contains($0.step) }
     let lacking = members.filter { step in
       if result(of: step) == .refused { return !isOwn(step) }
-      let isDeduplicated = result(of: step) == .deduplicated && countingField(of: step) == nil
-      return !(isShared(step) || isDeduplicated && codes.contains(.partial) ? roots.flatMap(remaining) : done).contains
-      { $0.step == step }
-        && !gaps(before: step, root).contains { $0.state == .superseded }
+      return !done.contains { $0.step == step }
     }
     guard let last = done.last, !lacking.isEmpty else { return nil }
     return Violation(
@@ -287,13 +284,20 @@ struct ReferenceJudge {
   }
 
   /// True if the effect of one trigger counts for all.
-  func isShared(_ step: StepID) -> Bool {
-    if let field = countingField(of: step) { return sharedFields.contains(field) }
-    return sharesWork && sharedFields.contains { $0 == graph[step].verb.identity }
+  func isShared(_ step: StepID) -> Bool { countingField(of: step).map(sharedFields.contains) == true }
+
+  /// True if the key of the step is a shared field whose row guards an effect, and no other field counts the step.
+  func hasKeyOfGuard(_ step: StepID) -> Bool {
+    countingField(of: step) == nil && sharedFields.contains { $0 == graph[step].verb.identity }
+      && graph.stepIDs.contains { graph[$0].verb.ownEffect != nil && isGuarded($0) }
   }
 
-  /// True if the shared fields identify one piece of work, because their row guards an effect.
-  private var sharesWork: Bool { graph.stepIDs.contains { graph[$0].verb.ownEffect != nil && isGuarded($0) } }
+  /// True if the triggers agree in the field of this member of a group.
+  func isAgreedOn(_ step: StepID) -> Bool {
+    let value = graph[step].verb.ownEffect.flatMap(graph.expectations.value)
+    let field = value.flatMap { $0.source <= .claim ? $0.field : nil } ?? graph[step].row?.field ?? value?.field
+    return field.map(sharedFields.contains) == true
+  }
 
   private func failedCleanly(_ root: UInt64) -> Bool {
     parts.allSatisfy { $0.remaining(root).isEmpty }

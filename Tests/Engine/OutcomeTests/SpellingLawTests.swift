@@ -33,6 +33,25 @@ import Testing
     compareChecks { $0.statedField = "order_id" }
   }
 
+  @Test func `stating the field of an implication changes no verdict`() {
+    var verdicts: Set<Bool> = []
+    Law.check(Self.seeds, minimumPercent: 100) { seed in
+      var design = RandomClaims(seed: seed)
+      let isBroken = try ["", ", by: order_id"].map { field in
+        design.implication = "{if: audit, then: mail\(field)}"
+        return try check(design.text()).expectations.contains { $0.isBroken && $0.name.hasPrefix("implies") }
+      }
+      #expect(isBroken[0] == isBroken[1], "\(design.text())")
+      verdicts.insert(isBroken[0])
+      return .checked
+    }
+    #expect(verdicts == [false, true])
+  }
+
+  @Test func `an owner that every load shares already changes no verdict`() {
+    compareChecks { $0.hasOwnedKey = true }
+  }
+
   @Test(arguments: [RandomClaims.Test.inline, .answer, .error], [false, true])
   func `a test or a write behind a call changes no verdict`(test: RandomClaims.Test, writesBehindCall: Bool) {
     guard test != .inline || writesBehindCall else { return }

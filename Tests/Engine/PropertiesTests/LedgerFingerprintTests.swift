@@ -21,7 +21,7 @@ import Testing
         "effects",
         "recognised", "outdated", "stale", "calls", "undone", "parentCall",
         "decisions", "branchEffects", "waits", "wasRefused", "hasTimedOut", "furtherFinishes", "control", "isAbandoned",
-        "lastSeenAt", "reads", "arrivals", "ended", "current", "retries", "depth", "interruptedAt", "rare",
+        "lastSeenAt", "reads", "arrivals", "ended", "current", "retries", "depth", "interruptedAt", "rare", "forks",
       ])
     #expect(
       Self.fields(

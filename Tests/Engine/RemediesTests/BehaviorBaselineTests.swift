@@ -160,10 +160,8 @@ import Testing
     #expect(!fixes.contains { $0.text.contains("debit, key: account_id") })
   }
 
-  @Test(arguments: [("", "request_id"), (", key: transfer_id", "transfer_id")])
-  func `an effect beside an account is counted by its request`(key: String, id: String) throws {
-    let steps = "{write: account, from: [open], else: [{stop: closed}]}, {effect: debit\(key)}"
-    let text = try #require(plan(load(ledger(steps, account))).fixes.first).text
-    #expect(text.contains("{effect: debit, key: \(id)}") && text.contains("once: [{debit: \(id)}]"))
+  @Test func `an effect beside an account is counted by its request`() throws {
+    let text = try #require(plan(load(ledger("{write: account, to: open}, {effect: debit}", account))).fixes.first).text
+    #expect(text.contains("{effect: debit, key: request_id}") && text.contains("once: [{debit: request_id}]"))
   }
 }

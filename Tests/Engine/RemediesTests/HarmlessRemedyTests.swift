@@ -166,18 +166,6 @@ import Testing
     #expect(plan(load(design)).fixes.first?.changes.map(\.kind) == [kind])
   }
 
-  @Test func `a row that decides nothing does not make two requests one`() {
-    let design = """
-      rows: {pupil: {by: pupil_id, states: [idle, active], initial: idle}}
-      channels: {questions: {kind: queue, dlq: true, redrive: tutors}}
-      nodes:
-        app: {kind: client, do: [{send: questions}]}
-        tutor: {trigger: questions, do: [{write: pupil, to: active}, {effect: answer, key: question_id}]}
-      expect: {once: [answer]}
-      """
-    #expect(plan(load(design)).fixes.first?.text == design.replacing("[answer]", with: "[{answer: question_id}]"))
-  }
-
   @Test(arguments: ["bullmq", "sidekiq", "rabbitmq_classic"])
   func `a product keeps its own log`(product: String) throws {
     let design = """

@@ -80,18 +80,17 @@ import Testing
     #expect(plan(load(text)).fixes.map(\.text) == [counted])
   }
 
-  @Test(arguments: [("", "once: [{payout: transfer_id}]"), ("to: closed, ", "key: account_id")])
-  func `an effect keeps its key unless its work uses up the row`(change: String, edit: String) throws {
+  @Test func `an effect gets the key of the row that its work uses up`() throws {
     let text = """
       rows: {account: {by: account_id, states: [open, closed], initial: open}}
       nodes:
         app: {kind: client, do: [{call: teller}]}
         teller:
           do:
-            - {write: account, from: [open], \(change)else: [{stop: closed}]}
+            - {write: account, from: [open], to: closed, else: [{stop: closed}]}
             - {effect: payout, key: transfer_id}
       expect: {once: [payout]}
       """
-    #expect(try keyingLastStep(of: text).contains(edit))
+    #expect(try keyingLastStep(of: text).contains("key: account_id"))
   }
 }

@@ -69,7 +69,9 @@ import Testing
   @Test func `a moved effect is still counted by its row`() throws {
     let text = shop("{read: used, row: code, found: [{stop: used}]}, {effect: gift}, {write: used, row: code}")
     let moved = try #require(try edited(text, by: .uniqueInsert).last)
-    #expect(moved.contains("do: [{effect: gift, key: code}]") && moved.contains("{gift: code}"), "\(moved)")
+    let graph = try #require(load(moved).graph)
+    #expect(moved.contains("do: [{effect: gift, key: code}]"), "\(moved)")
+    #expect(graph.expectations.oncePerValue.contains { graph[$0.effect] == "gift" && graph[$0.field] == "code" })
   }
 
   @Test(arguments: [

@@ -1,6 +1,5 @@
-# check: PASS
-# warns: HW908
-# A crash loses the event.
+# check: FAIL HW201
+# A crash after the commit loses the event.
 channels:
   mails: {kind: queue, dlq: true, redrive: ops}
   events: {kind: topic, dlq: true, redrive: ops}

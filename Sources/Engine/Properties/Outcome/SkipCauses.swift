@@ -56,6 +56,15 @@ extension Evidence {
     blame(for: nil, at: step, in: work, item: item) == .ownClaim
   }
 
+  /// True if the error that this step caught came from the work's own claim.
+  func caughtOwnClaim(at catcher: StepID, before step: StepID, in work: Int, item: ItemPath?) -> Bool {
+    guard let paths = catalogue.paths else { return false }
+    return causes(leaving: paths.way(to: step), to: step, in: work, item: item).contains { cause in
+      graph.nesting(of: cause.steps[0]).contains(catcher)
+        && isOwnClaim(cause, of: work) { paths.canFollow(step, write: $0) }
+    }
+  }
+
   /// True if the work has failed at a row that an earlier attempt of its own wrote.
   func hasFailedAtOwnClaim(_ work: Int) -> Bool {
     guard let paths = catalogue.paths else { return false }
@@ -86,8 +95,9 @@ extension Evidence {
       forks.map { ($0.branch, Optional($0)) } + decisions.map { (Branch(at: $0.choose, option: $0.option), nil) }
     var found: [SkipCause] = []
     for (branch, fork) in taken where paths.leaves(way, branch) {
-      found.append(
-        SkipCause(fork: fork, steps: [branch.step], canEndWork: paths.isOn(success, branch), hasActed: hasActed))
+      // A decision is not the cause of a failure that follows all its options.
+      let canEndWork = paths.isOn(success, branch) || fork == nil && goal != nil && !paths.isOn(success, branch.step)
+      found.append(SkipCause(fork: fork, steps: [branch.step], canEndWork: canEndWork, hasActed: hasActed))
     }
     for call in calls(of: work).map({ ledger.calls[$0] }) where paths.isOn(way, call.step) {
       let (inner, innerSuccess) = (paths.way(below: call.step, on: way), paths.way(below: call.step, on: success))

@@ -73,7 +73,24 @@ extension Evidence {
       effects(named: other, under: own.root).contains {
         !graph.areSiblings(ledger.effects[$0].identity.items, own.items)
       }
-    } || ledger.root(own.root).map { toldFailed($0) != nil || isAnswered($0, without: name) } == true
+    } || ledger.root(own.root).map { isTurnedAway($0) || isAnswered($0, without: name) } == true
+  }
+
+  /// True if the caller of the request got an error from the design, and not only from a fault.
+  private func isTurnedAway(_ root: RootRecord) -> Bool {
+    toldFailed(root) != nil && root.work.map(hasFailedByDesign) == true
+  }
+
+  private func hasFailedByDesign(_ position: Int) -> Bool {
+    let work = ledger.works[position]
+    guard !work.isFinished || isOutside(work.unit.handler) else { return false }
+    let hasRefused =
+      !work.rare.outdated.isEmpty
+      || work.begun.elements.contains { graph[$0].verb.endsHandler && !graph[$0].verb.isStop }
+    return hasRefused
+      || work.calls.map { ledger.calls[$0] }.contains { call in
+        call.hasFailed && call.callees.contains { $0 > position && hasFailedByDesign($0) }
+      }
   }
 
   /// True if the caller of the request got an answer that no path with the effect gives.

@@ -45,24 +45,6 @@ struct Handoff: Hashable, Sendable {
     for spot in text.spots where spot.path.first == "scenarios" && spot.path.contains("faults") && spot.text == nil {
       try moved.updateFault(at: spot.path, in: &text)
     }
-    try keepCounting(of: graph, in: &text, loadedAs: edited)
     return moved
-  }
-
-  /// By default, `once` counts an effect by a row only if the same handler guards it. Now the file has to say so.
-  private func keepCounting(of graph: Graph, in text: inout YamlText, loadedAs edited: Graph) throws(NoPlace) {
-    let expected = graph.expectations
-    let kept = edited.expectations.oncePerValue.map { edited[$0.effect] }
-    let lost = expected.oncePerValue.filter { expected.once.contains($0.effect) && !kept.contains(graph[$0.effect]) }
-    guard !lost.isEmpty else { return }
-    let path = ["expect", "once"]
-    if text[path] == nil || text[path]?.text != nil {
-      try text.set(path, to: .list(expected.once.map { .string(graph[$0]) }))
-    }
-    for entry in lost {
-      let effect = graph[entry.effect]
-      guard let position = text[path]?.elements?.firstIndex(where: { $0.text == effect }) else { throw NoPlace() }
-      try text.set(path + [String(position)], to: [effect: .string(graph[entry.field])])
-    }
   }
 }

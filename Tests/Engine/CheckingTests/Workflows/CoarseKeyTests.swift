@@ -31,10 +31,12 @@ import Testing
     #expect(report.search?.violations.contains { $0.code == .lost && $0.same == ["customer_id"] } == true)
   }
 
-  @Test func `a key that may name the request is assumed to`() throws {
-    let report = try check(key: "order_id", mail: "customer_id", once: "pay, {mail: customer_id}")
-    #expect(report.verdict(failOn: .error) == .pass)
-    #expect(report.assumptions == assumption("order_id"))
+  @Test(arguments: ["{mail: customer_id}", "pay, {mail: customer_id}"])
+  func `a key is shared alone unless it belongs to the stated field`(once: String) throws {
+    let verdicts = try ["", "workflow: {belongs_to: {order_id: customer_id}}"].map {
+      try check(key: "order_id", mail: "customer_id", once: once, rest: $0).verdict(failOn: .error)
+    }
+    #expect(verdicts == [.fail, .pass])
   }
 
   @Test(arguments: [(true, "pay"), (false, "{pay: order_id}")])

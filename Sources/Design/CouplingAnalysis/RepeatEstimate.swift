@@ -49,10 +49,10 @@ package struct RepeatEstimate: Sendable {
     let byOtherRequests = Set(arcs.reached(from: entries.map { vertex($0.index, .newID) }))
     let mismatched = stepsWithDifferentKeys()
     for step in graph.stepIDs where index.countsRepeat(of: step) {
-      let statedField = graph[step].effect.flatMap(graph.expectations.countingField)
-      let field =
-        statedField
-        ?? graph[step].effect.flatMap(graph.expectations.value).flatMap { $0.isOncePerValue ? $0.field : nil }
+      let value = graph[step].effect.flatMap(graph.expectations.value)
+      // The write of a row has an inferred field only under a claim, which stops the other requests.
+      let field = value.flatMap { $0.isOncePerValue && ($0.isStated || graph[step].row == nil) ? $0.field : nil }
+      let statedField = value?.isInName == true ? graph[step].effect.flatMap(graph.expectations.countingField) : nil
       var protection = protection(of: step, redrive, delay)
       if mismatched.contains(step) || forgetsKeys(graph[step].verb.callee ?? graph[step].handler, redrive, delay) {
         protection.formIntersection([.rowGuard, .version, .checkpoint])

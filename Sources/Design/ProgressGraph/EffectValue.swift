@@ -63,6 +63,13 @@ extension Graph {
     return steps.first { $0.effect == effect && $0.row != nil }?.row?.field ?? value?.field
   }
 
+  /// The field in which requests must agree for this effect to exclude another one. A key of its own does not keep it
+  /// apart from the other effects of its row: an order can be shipped or refunded, whatever ids those have.
+  public func excludingField(of effect: NameID) -> NameID? {
+    let fields = [groupingField(of: effect)] + (expectations.value(of: effect)?.otherReadings ?? [])
+    return fields.first { $0.map(racedFields.contains) == true } ?? fields[0]
+  }
+
   /// The fields for whose values the implication can be meant, the deciding one first. Nil stands for the request.
   public func readings(of implication: Expectations.Implication) -> [NameID?] {
     if let stated = implication.scope { return [stated.field] }

@@ -65,6 +65,14 @@ public struct HandlerPaths: Sendable {
   /// True if another branch of the same step can lead to the goal, and this one cannot.
   public func leaves(_ way: Way, _ branch: Branch) -> Bool { isOn(way, branch.step) && !isOn(way, branch) }
 
+  /// True if the branch at a row leads to the step, while another one stays on the way and does not.
+  public func leads(_ branch: Branch, to step: StepID, besides other: Way) -> Bool {
+    let own = way(to: step)
+    let options = 0...max(1, index.graph[branch.step].row?.branches.count ?? 0)
+    return isOn(own, branch)
+      && options.map { Branch(at: branch.step, option: $0) }.contains { isOn(other, $0) && !isOn(own, $0) }
+  }
+
   /// True if an attempt that has made the write, itself or through other work, can go on to the step.
   public func canFollow(_ step: StepID, write: StepID) -> Bool {
     // A step that needs the write of other work has no way by state.

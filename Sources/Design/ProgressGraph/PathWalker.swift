@@ -69,9 +69,9 @@ final class PathWalker {
 
   let shared: Shared
   /// The tracked row: its accesses, the vertices of the flow that lead to one, and the walker for all other work.
-  private let row: (accesses: Set<StepID>, users: Set<Int>, untracked: PathWalker)?
+  private let row: (tracked: Set<StepID>, users: Set<Int>, untracked: PathWalker)?
   /// Both for lookup only.
-  private var ends: [Start: [Path]] = [:]
+  private var walked: [Start: [Path]] = [:]
   /// By step, the ways from the start of its handler to the point where it acts.
   private(set) var ways: [StepID: Ways] = [:]
   private var depth = 0
@@ -89,7 +89,8 @@ final class PathWalker {
   /// A walker that tracks the row of these accesses, and has walked every handler that leads to one.
   init(tracking accesses: [StepID], beside untracked: PathWalker) {
     shared = untracked.shared
-    let users = Set(shared.flow.reversed.reached(from: accesses.map { untracked.graph[$0].handler.index }))
+    let handlers = accesses.map { untracked.graph[$0].handler.index }
+    let users = Set(shared.flow.reversed.reached(from: handlers))
     row = (Set(accesses), users, untracked)
     for handler in shared.calleesFirst where users.contains(handler.index) { _ = paths(through: handler) }
   }
@@ -115,11 +116,11 @@ final class PathWalker {
       let paths = row.untracked.paths(from: Start(handler: start.handler, state: nil, event: start.event))
       return paths.changing { $0.state = start.state }
     }
-    if let known = ends[start] { return known }
+    if let known = walked[start] { return known }
     depth += 1
     defer { depth -= 1 }
     let paths = run(graph[start.handler].steps, [Path(position: Position(state: start.state))], start.event)
-    ends[start] = paths
+    walked[start] = paths
     return paths
   }
 
@@ -186,7 +187,7 @@ final class PathWalker {
   // MARK: Rows
 
   private func state(at step: StepID, on path: Path) -> RowState? {
-    row?.accesses.contains(step) == true ? path.position.state : nil
+    row?.tracked.contains(step) == true ? path.position.state : nil
   }
 
   private func read(_ step: StepID, _ access: RowAccess, _ paths: [Path], _ event: NameID?) -> [Path] {
@@ -203,7 +204,7 @@ final class PathWalker {
     func isAccepted(_ path: Path) -> Bool? { state(at: step, on: path).map { access.accepts($0, age: .zero) } }
     var accepted = marking(.branch(.accepted(step)), paths.filter { isAccepted($0) != false })
     noteArrival(of: accepted, at: step)
-    if row?.accesses.contains(step) == true, access.change != .keep {
+    if row?.tracked.contains(step) == true, access.change != .keep {
       accepted = accepted.changing { $0.state = access.state(after: .missing) }
     }
     guard access.isGuarded else { return accepted }

@@ -31,7 +31,16 @@ struct RowRoles {
     guard let walker else { return nil }
     let roles = handlers.filter(walker.usesRow).compactMap { role(for: step, from: $0, walker) }
     // A callee that takes a lock does not see that its caller releases it.
-    return roles.contains(.lock) ? .lock : roles.min()
+    guard roles.contains(.lock) else { return roles.min() }
+    return isGivenBack(by: handlers) ? .lock : .barrier
+  }
+
+  /// False if only the consumer of a later message restores the row, which may as well reopen a claim by mistake.
+  private func isGivenBack(by handlers: [HandlerID]) -> Bool {
+    let own = index.handlers(below: handlers.map(\.index), in: index.flow { graph[$0].verb.callee != nil })
+    let states = accesses.filter { graph[$0].changesRow && own.contains(graph[$0].handler) }
+      .compactMap { graph[$0].row?.state(after: .missing) }
+    return states.withoutRepeats.count > 1
   }
 
   private func role(for step: StepID, from handler: HandlerID, _ walker: PathWalker) -> Role? {

@@ -116,6 +116,8 @@ private struct ValueRule {
     let isOwnEffect = steps.contains { graph[$0].effect == name } && !isListedTwice(steps)
     value.isOncePerValue = isOwnEffect && row?.isSingle ?? (!isRowWrite && steps.contains(where: isSingle))
     value.isInName = value.isOncePerValue && !isRowWrite && steps.contains { isNamed(by: field, $0) }
+    // Unless its name says otherwise, an effect that one path has twice means two effects.
+    if !value.isInName, isRepeated(steps) { value.isOncePerValue = false }
     var readings: [NameID?] = claims.map(\.field) + [key].compactMap(\.self) + others.map(\.field)
     if value.source == .row || row?.isPartialClaim == true { readings.append(key) }
     value.otherReadings = readings.withoutRepeats.filter { $0 != field }
@@ -139,12 +141,11 @@ private struct ValueRule {
     guard let scopes, let field = scopes.innermostField(at: [steps[0]])?.name,
       steps.allSatisfy({ scopes.innermostField(at: [$0])?.name == field })
     else { return nil }
-    let isRepeated = steps.grouped { graph[$0].handler }.contains { index.occurrences(of: $0).contains(1) }
     let hasPlainFanOut = graph.stepIDs.contains {
       graph[$0].verb.forks && graph[$0].itemField == nil && scopes.mayHave(field, at: $0)
     }
     var value = EffectValue(name, by: field, from: .item)
-    value.isOncePerValue = !isRepeated && !hasPlainFanOut
+    value.isOncePerValue = !isRepeated(steps) && !hasPlainFanOut
     value.isInName = value.isOncePerValue
     return value
   }
@@ -162,6 +163,10 @@ private struct ValueRule {
 
   private func isSingle(_ step: StepID) -> Bool {
     graph.mostExecutions(of: step) == 1 && !fannedOut.contains(graph[step].handler)
+  }
+
+  private func isRepeated(_ steps: [StepID]) -> Bool {
+    steps.grouped { graph[$0].handler }.contains { index.occurrences(of: $0).contains(1) }
   }
 
   /// A handler that always has the effect twice means two effects.

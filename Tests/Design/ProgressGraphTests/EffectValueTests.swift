@@ -78,6 +78,7 @@ import Testing
     ("workflow: {belongs_to: {line_id: order_id}}", "`line_id` is a field of an item"),
     ("expect: {implies: [{if: {order: paid}, then: mail, by: sku}]}", "is judged by `order_id`"),
     ("expect: {implies: [{if: note, then: mail, by: line_id}]}", "`line_id` is a field of an item"),
+    ("expect: {implies: [{if: note, then: mail, by: oder_id}]}", "uses the field `oder_id`"),
     ("expect: {implies: [{if: note, then: mail, by: uuid}]}", "is new each time"),
   ])
   func `a field that cannot be meant is an error`(rest: String, message: String) {

@@ -15,9 +15,11 @@ import Testing
   private static let seeds = Sweep.designs(5_000, small: 500)
 
   /// These designs have shown a mistake in one of the judges, so they always run.
-  private static let hardWorkflows: [UInt64] = [1407, 1444, 3108, 4214, 4783, 4789]
+  private static let hardWorkflows: [UInt64] = [1407, 1444, 2275, 3108, 3793, 4214, 4783, 4789]
   private static let hardItems: [UInt64] = [200, 281, 303, 467, 1357, 1446, 1735, 1750, 2560, 3218, 3238, 4045, 4319]
-  private static let hardBlocks: [UInt64] = [428, 610, 639, 684, 864, 1328, 1696, 1780, 2992, 3205, 3505, 4141, 4676]
+  private static let hardBlocks: [UInt64] = [
+    131, 428, 610, 639, 684, 864, 1328, 1696, 1780, 2992, 3205, 3505, 3955, 4141, 4676, 4853,
+  ]
   private static let hardDeadLetters: [UInt64] = [231, 1536]
 
   @Test func `both judges agree on every expectation and result`() {

@@ -61,13 +61,15 @@ import Testing
     }
   }
 
-  /// The expectations that the search breaks, without their fields.
+  /// The expectations that the search breaks, without their fields. The laws leave out the implied group of a handler:
+  /// a further step can fail, and leave that half done.
   private func broken(in loaded: LoadedGraph) -> Set<String>? {
     var options = CheckOptions(run: RunOptions(logs: .ideal))
     (options.isTraced, options.studiesOutages, options.skipsRaces) = (false, false, true)
     options.omittedScenarios = Set(loaded.graph?.scenarios.map(\.name) ?? [])
     let report = Lab.check(loaded, options) { $0.tried < 5_000 ? .goOn : .stop }
     guard let search = report.search, search.runs < 5_000 else { return nil }
-    return Set(search.violations.flatMap(\.expectations).map { $0.replacing(#/ by \w+$/#, with: "") })
+    let names = search.violations.flatMap(\.expectations).filter { !$0.hasPrefix("all_or_none") || $0.contains(",") }
+    return Set(names.map { $0.replacing(#/ by \w+$/#, with: "") })
   }
 }

@@ -18,7 +18,7 @@ extension ReferenceJudge {
 
   /// The gaps before an effect. What a row skipped or refused for another value's sake is lost.
   func gaps(ofEffect step: StepID, _ root: UInt64) -> [Gap] {
-    let isTaken = isTakenForAnother(step, root) && !isOffPath(step, root)
+    let isTaken = isTakenForAnother(step, root) && !isOffPath(step, root) && !isForOtherEvent(step, root)
     return gaps(before: step, root).map { gap in
       let isPassedOver = [.skipped, .handled, .ignored].contains(gap.state)
       let isLost = isTaken && isPassedOver || isLostByJoin(step, gap)

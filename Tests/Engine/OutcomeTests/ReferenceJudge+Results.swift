@@ -167,7 +167,7 @@ extension ReferenceJudge {
   }
 
   /// True if a `when` on the way to the step names an event that the request did not publish.
-  private func isForOtherEvent(_ step: StepID, _ root: UInt64) -> Bool {
+  func isForOtherEvent(_ step: StepID, _ root: UInt64) -> Bool {
     let published = table.allEffects.filter { $0.unit.root == root }.compactMap { graph[$0.step].verb.event }
     return !published.isEmpty && lineage(step).compactMap { design[$0].event }.contains { !published.contains($0) }
   }

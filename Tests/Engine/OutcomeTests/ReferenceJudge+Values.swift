@@ -92,12 +92,14 @@ extension ReferenceJudge {
     }
     let field = countingField(of: effect)
     guard !isOptional, field != nil || isRequired(effect) && !isAgreedOn(effect) else { return false }
+    let name = graph[effect].verb.ownEffect
+    let alternatives = expected.exclusive.filter { $0.contains { $0 == name } }.joined().filter { $0 != name }
+    if alternatives.contains(where: { happened($0, root) }) { return false }
     let owed = value(of: field, at: effect, root, table.item)
     return lineage(effect).contains { step in
       table[Key(root: root, handler: graph[step].handler)].writesBeforeGuards.contains { test, count in
-        guard let row = graph[test].row?.field, row != field, design.steps(guardedBy: test).contains(step) else {
-          return false
-        }
+        let isGuarded = graph[test].writesRow ? step > test : design.steps(guardedBy: test).contains(step)
+        guard let row = graph[test].row?.field, row != field, isGuarded else { return false }
         // The items of two requests are different work only by a start key.
         let isBeforeItems = graph.itemField(field) != nil && design.itemOwners(above: test).isEmpty
         if isBeforeItems, [nil, row].contains(graph.itemField(field)?.startKey) { return false }

@@ -200,11 +200,11 @@ extension GraphAssembly {
   private mutating func completeExpectations(_ item: Item?, _ design: GraphIndex) {
     func hasDefault(_ key: String) -> Bool { item?[key]?.elements?.isEmpty != true }
     let roots = graph.handlerIDs.filter { graph[$0].startsItself || !design.isTriggered($0) } + design.entryHandlers
-    let compensations = graph.expectations.compensatedBy.map(\.undoneBy)
+    let undos = graph.expectations.compensatedBy.map(\.undoneBy)
     if hasDefault("once") {
-      completeOnce(MainPath(design, roots: roots), design, Set(compensations), isListed: item?["once"] != nil)
+      completeOnce(MainPath(design, roots: roots), design, Set(undos), isListed: item?["once"] != nil)
     }
-    for name in compensations where !(graph.expectations.once + graph.expectations.atMostOnce).contains(name) {
+    for name in undos where !(graph.expectations.once + graph.expectations.atMostOnce).contains(name) {
       graph.expectations.atMostOnce.append(name)
     }
     graph.expectations.values = GraphIndex(graph).effectValues()
@@ -212,7 +212,7 @@ extension GraphAssembly {
     if hasDefault("eventually"), graph.workflow.mustComplete {
       let starts = graph.workflow.startNodes.flatMap { graph[$0].handlers }.filter { !graph[$0].isRepair }
       completeEventually(
-        MainPath(design, roots: starts), design, Set(compensations), isListed: item?["eventually"] != nil)
+        MainPath(design, roots: starts), design, Set(undos), isListed: item?["eventually"] != nil)
     }
     if hasDefault("exclusive") { completeExclusive(isListed: item?["exclusive"] != nil) }
   }

@@ -48,6 +48,8 @@ extension GraphAssembly {
       findings.error(
         .conflictingKeys, at: item, "`\(shortened(graph[field]))` is a field of an item, not of a request",
         hint: "remove `by`: the effects of each item are compared with each other anyway")
+    } else if !isPerRequest, requestFields([item]).isEmpty {
+      return nil
     }
     return .init(field: field)
   }

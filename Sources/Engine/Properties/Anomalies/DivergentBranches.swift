@@ -52,7 +52,7 @@ private func excludedPairs(_ evidence: Evidence) -> [Anomaly] {
     }
   }
   return groups.enumerated().flatMap { position, group in
-    let isCommon = group.allSatisfy(evidence.catalogue.values.agreed.contains)
+    let isCommon = group.allSatisfy(evidence.catalogue.values.rivalling.contains)
     let scopes = isCommon ? [Array(decisions.indices)] : evidence.ledger.roots.map(\.effects)
     return scopes.compactMap { effects -> Anomaly? in
       let members = evidence.members(of: group, among: effects, decisions: decisions)

@@ -41,7 +41,7 @@ extension EffectCatalogue {
     case .wholeHandler(let handler): return index.steps(of: handler).contains { runs.steps[$0.index] }
     case .exclusive(let group):
       let effects = group.filter { name in self.names.contains { $0.contains(name) } }
-      guard effects.count != 2 || canMeet(effects, by: effects.map(graph.groupingField)) else { return false }
+      guard effects.count != 2 || canMeet(effects, by: effects.map(graph.excludingField)) else { return false }
       return group.contains(where: names.contains) || begun.contains { decides($0, among: group) }
     case .ordered(let ordering):
       let isShared = runs.load.count > 1 && runs.load.same.contains(ordering.field)

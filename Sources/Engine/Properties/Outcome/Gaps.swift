@@ -370,6 +370,7 @@ struct Gaps {
     let confused = gap.effects.elements.filter { name in
       guard !evidence.isApplied(name, for: lineage) else { return false }
       guard reason != .skipped else {
+        guard evidence.isRequired(name), evidence.hasMetWrite(work) else { return false }
         return evidence.blame(for: name, at: step, in: work, item: gap.items, isHandled: gap.state == .handled)
           == .otherValue
       }

@@ -22,10 +22,12 @@ enum Blame: Comparable {
   case otherValue
   /// An earlier attempt of this work wrote the row and never came to the step, so they are lost.
   case ownClaim
-  /// Nobody has written the row. This work does not owe them, but it says nothing about other attempts.
+  /// No other attempt has written the row. This work does not owe them, but it says nothing about the others.
   case nothingToDo
   /// The design does not want them for this work.
   case declined
+
+  var isLoss: Bool { self == .otherValue || self == .ownClaim }
 }
 
 extension Evidence {
@@ -37,41 +39,55 @@ extension Evidence {
   func blame(for name: NameID?, at step: StepID, in work: Int, item: ItemPath?, isHandled: Bool = false) -> Blame? {
     guard let paths = catalogue.paths else { return nil }
     let own = Lineage(root: ledger.works[work].unit.root, items: item ?? ledger.works[work].unit.items.positions)
-    return causes(leaving: paths.way(to: step), to: step, in: work, item: item).compactMap { cause -> Blame? in
+    func blame(_ cause: SkipCause) -> Blame? {
       let decline: Blame? = cause.canEndWork ? .declined : nil
       guard let fork = cause.fork else { return decline }
       if isOwnClaim(cause, of: work, leadingOn: { paths.canFollow(step, write: $0) }) { return .ownClaim }
       if let name, isForOtherValue(fork, of: name, own) {
         return isRefused(name, own, at: fork, hasActed: cause.hasActed || isHandled) ? decline : .otherValue
       }
-      guard let write = fork.writer else { return cause.canEndWork ? .nothingToDo : nil }
-      guard !isInputOfAttempt(write, to: cause, of: work) else { return decline }
+      guard let write = fork.writer, !isInputOfAttempt(write, to: cause, of: work) else {
+        return cause.canEndWork ? .nothingToDo : nil
+      }
       let writer = ledger.works[write.work.index].unit.handler
       let owesSame = catalogue.reach[writer.index].intersects(catalogue.flow.effects(of: step, hasBegun: true))
       return owesSame || descent(of: write, from: ledger.works[work].unit.handler) != nil ? .otherAttempt : decline
+    }
+    let way = paths.way(to: step)
+    return causes(leaving: way, to: step, in: work, item: item).compactMap { cause in
+      detours(before: cause, from: way, in: work, item: item).compactMap(blame).filter(\.isLoss).max() ?? blame(cause)
     }.max()
   }
 
   func metOwnClaim(before step: StepID, in work: Int, item: ItemPath?) -> Bool {
-    blame(for: nil, at: step, in: work, item: item) == .ownClaim
+    hasMetWrite(work) && blame(for: nil, at: step, in: work, item: item) == .ownClaim
+  }
+
+  /// False if no branch of the work or its callees met a written row. Then none is a loss, which is quick to see.
+  func hasMetWrite(_ position: Int) -> Bool {
+    ledger.works[position].rare.forks.contains { $0.writer != nil || $0.rival != nil }
+      || ledger.works[position].calls.contains {
+        ledger.calls[$0].callees.contains { $0 > position && hasMetWrite($0) }
+      }
   }
 
   /// True if the error that this step caught came from the work's own claim.
   func caughtOwnClaim(at catcher: StepID, before step: StepID, in work: Int, item: ItemPath?) -> Bool {
     guard let paths = catalogue.paths else { return false }
-    return causes(leaving: paths.way(to: step), to: step, in: work, item: item).contains { cause in
-      graph.nesting(of: cause.steps[0]).contains(catcher)
-        && isOwnClaim(cause, of: work) { paths.canFollow(step, write: $0) }
-    }
+    let way = paths.way(to: step)
+    return causes(leaving: way, to: step, in: work, item: item)
+      .filter { graph.nesting(of: $0.steps[0]).contains(catcher) }
+      .flatMap { [$0] + detours(before: $0, from: way, in: work, item: item) }
+      .contains { isOwnClaim($0, of: work) { paths.canFollow(step, write: $0) } }
   }
 
   /// True if the work has failed at a row that an earlier attempt of its own wrote.
   func hasFailedAtOwnClaim(_ work: Int) -> Bool {
     guard let paths = catalogue.paths else { return false }
     let way = paths.way(through: ledger.works[work].unit.handler)
-    return causes(leaving: way, to: nil, in: work, item: nil).contains {
-      isOwnClaim($0, of: work) { paths.isOn(way, .accepted($0)) }
-    }
+    return causes(leaving: way, to: nil, in: work, item: nil)
+      .flatMap { [$0] + detours(before: $0, from: way, in: work, item: nil) }
+      .contains { isOwnClaim($0, of: work) { paths.isOn(way, .accepted($0)) } }
   }
 
   // MARK: Finding the branches
@@ -88,15 +104,16 @@ extension Evidence {
       let followsGoal = goal.map { paths.isOn(paths.way(to: step), $0) } ?? false
       return acts && !graph.usesMemory(step) && !paths.isOn(way, step) && !followsGoal
     }
-    let forks = work.rare.forks.grouped { [UInt64($0.branch.step.index), $0.items.raw] }.compactMap(\.last)
     let decisions = work.rare.decisions.filter { graph[$0.choose].verb.callee == nil }
       .grouped(by: \.choose).flatMap { $0.grouped(by: \.strand).compactMap(\.last) }
     let taken =
-      forks.map { ($0.branch, Optional($0)) } + decisions.map { (Branch(at: $0.choose, option: $0.option), nil) }
+      work.lastForks.map { ($0.branch, Optional($0)) }
+      + decisions.map { (Branch(at: $0.choose, option: $0.option), nil) }
     var found: [SkipCause] = []
     for (branch, fork) in taken where paths.leaves(way, branch) {
-      // A decision is not the cause of a failure that follows all its options.
-      let canEndWork = paths.isOn(success, branch) || fork == nil && goal != nil && !paths.isOn(success, branch.step)
+      // A decision between the goal and other work is not the cause of a failure that follows both.
+      let isBetweenBranches = fork == nil && goal.map(graph.nesting)?.contains(branch.step) == true
+      let canEndWork = paths.isOn(success, branch) || isBetweenBranches && !paths.isOn(success, branch.step)
       found.append(SkipCause(fork: fork, steps: [branch.step], canEndWork: canEndWork, hasActed: hasActed))
     }
     for call in calls(of: work).map({ ledger.calls[$0] }) where paths.isOn(way, call.step) {
@@ -111,6 +128,29 @@ extension Evidence {
       }
     }
     return found
+  }
+
+  /// The branches at rows without which the work would not have come to the cause, such as the refused claim in whose
+  /// `else` it lies. None if other work has decided by its write, as a cancellation does.
+  private func detours(before cause: SkipCause, from way: Way, in work: Int, item: ItemPath?) -> [SkipCause] {
+    guard let paths = catalogue.paths else { return [] }
+    var places = cause.steps
+    if let write = cause.fork?.writer {
+      guard let descent = descent(of: write, from: ledger.works[work].unit.handler) else { return [] }
+      if isInputOfAttempt(write, to: cause, of: work) { places += descent.steps }
+    }
+    return forks(below: work, item: item).filter { fork, _ in
+      places.contains { paths.leads(fork.branch, to: $0, besides: way) }
+    }.map { SkipCause(fork: $0, steps: $1, canEndWork: cause.canEndWork, hasActed: cause.hasActed) }
+  }
+
+  /// Those of the work and its callees, each with the steps that lead down to it.
+  private func forks(below position: Int, item: ItemPath?) -> [(fork: Fork, steps: [StepID])] {
+    let work = record(of: position, item: item)
+    return work.lastForks.map { ($0, [$0.branch.step]) }
+      + calls(of: work).map { ledger.calls[$0] }.flatMap { call in
+        call.callees.filter { $0 > position }.flatMap { forks(below: $0, item: nil) }.map { ($0, [call.step] + $1) }
+      }
   }
 
   // MARK: Whose write it was

@@ -21,7 +21,9 @@ extension Evidence {
     {
       if ledger.root(work.unit.root)?.work == position, isOutside(work.unit.handler) { return .told }
       let callees = failedCalls(at: step, in: work).flatMap { ledger.calls[$0].callees }
-      if caughtOwnClaim(at: catcher, before: step, in: position, item: item) || callees.contains(where: hasFailedAtOwnClaim) {
+      if caughtOwnClaim(at: catcher, before: step, in: position, item: item)
+        || callees.contains(where: hasFailedAtOwnClaim)
+      {
         return .lost
       }
       return state(afterFallbackOf: catcher, in: work)

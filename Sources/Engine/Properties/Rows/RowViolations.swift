@@ -121,7 +121,8 @@ extension Evidence {
     }.first
   }
 
-  /// True for lost work that a scan has made up for: its effects exist or were declined, and its rows have ended as they should.
+  /// True for lost work that a scan has made up for: its effects exist or were declined, and its rows have ended as
+  /// they should.
   func isRepairedByScan(_ anomaly: Anomaly) -> Bool {
     guard anomaly.code == .lost, let handler = anomaly.handler else { return false }
     let histories = graph.rows.indices.map { self.histories(of: $0, under: anomaly.root, item: anomaly.lineage.items) }

@@ -116,6 +116,9 @@ extension WorkRecord {
     rare.forks.append(fork)
   }
 
+  /// For each step and item, the branch that the latest attempt took there.
+  var lastForks: [Fork] { rare.forks.grouped { [UInt64($0.branch.step.index), $0.items.raw] }.compactMap(\.last) }
+
   /// True if some attempt took the branch. In the record of an item, that is not one of its siblings.
   func hasTaken(_ branch: Branch) -> Bool { rare.forks.contains { $0.branch == branch } }
 }

@@ -93,7 +93,7 @@ extension Evidence {
       }
   }
 
-  /// True if the caller of the request got an answer that no path with the effect gives.
+  /// True if the caller of the request got an answer other than `ok` that no path with the effect gives.
   private func isAnswered(_ root: RootRecord, without name: NameID) -> Bool {
     guard let paths = catalogue.paths, let entry = root.work else { return false }
     let calls = ledger.works[entry].calls.map { ledger.calls[$0] }.filter {
@@ -106,7 +106,8 @@ extension Evidence {
       let replies = work.begun.elements.compactMap { step -> String? in
         if case .reply(let answer) = graph[step].verb { graph[answer] } else { nil }
       }
-      return paths.isAnswer(replies.first ?? NamedAnswer.implicitReply, of: work.unit.handler, onlyWithout: steps)
+      guard let answer = replies.first, answer != NamedAnswer.implicitReply else { return false }
+      return paths.isAnswer(answer, of: work.unit.handler, onlyWithout: steps)
     }
   }
 

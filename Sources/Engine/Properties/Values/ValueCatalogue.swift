@@ -7,6 +7,8 @@ struct ValueCatalogue: Sendable {
   private(set) var fields: [NameID: NameID] = [:]
   /// The effects in whose field all requests of the load agree, so that they can form a group or undo each other.
   private(set) var agreed = IdentifierSet<NameID>()
+  /// The effects that exclude others of any request of the load.
+  private(set) var rivalling = IdentifierSet<NameID>()
   /// The effects for which all requests of the load are the same work, which any of them or a sweep may do.
   private(set) var common = IdentifierSet<NameID>()
   /// The effects that must happen for each value of their field, whichever key skips them.
@@ -48,6 +50,10 @@ struct ValueCatalogue: Sendable {
     guard canConfuseValues else { return }
     let effects = (graph.expectations.values.map(\.effect) + graph.steps.compactMap(\.rowName)).withoutRepeats
     agreed = IdentifierSet(effects.filter { graph.groupingField(of: $0).map(shared.contains) == true })
+    rivalling = IdentifierSet(
+      graph.expectations.exclusive.joined().filter {
+        agreed.contains($0) || graph.excludingField(of: $0).map(shared.contains) == true
+      })
     guard hasItems else { return }
     let scopes = ItemScopes(index)
     let waits = graph.stepIDs.flatMap { step in graph[step].verb.awaitedSignals.map { (name: $0, step: step) } }

@@ -14,7 +14,9 @@ struct DesignStructure: Sendable {
     case handler([Trigger], [Reader])
     case step(Verb, RowAccess?, isRecorded: Bool, isTask: Bool, Isolation?, within: SimDuration?)
     /// `unique` is the name itself, if `rows` or `implies` has it: those parts have no symmetry.
-    case name(isFresh: Bool, isExpected: [Bool], source: EffectValue.Source?, tolerated: [Expectations.Tolerance], unique: NameID?)
+    case name(
+      isFresh: Bool, isExpected: [Bool], source: EffectValue.Source?, tolerated: [Expectations.Tolerance],
+      unique: NameID?)
     case allOrNone, exclusive
   }
 
@@ -121,7 +123,8 @@ struct DesignStructure: Sendable {
     let lists = [expected.once, expected.atMostOnce, expected.eventually, expected.forbidden, graph.workflow.unique]
     let named = expected.implies.flatMap(\.terms).map(graph.name) + expected.implies.compactMap(\.scope?.field)
     return .name(
-      isFresh: graph.isFresh(name), isExpected: lists.map { $0.contains(name) }, source: expected.value(of: name)?.source,
+      isFresh: graph.isFresh(name), isExpected: lists.map { $0.contains(name) },
+      source: expected.value(of: name)?.source,
       tolerated: expected.tolerate.filter { $0.subject == name }.map {
         .init(anomaly: $0.anomaly, subject: nil, under: $0.under, because: "")
       },

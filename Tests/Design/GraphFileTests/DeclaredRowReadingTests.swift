@@ -42,6 +42,11 @@ import Testing
     #expect(decoded.diagnostics.allSatisfy { ($0.message + ($0.hint ?? "")).contains(cause) })
   }
 
+  @Test func `a negative number in quotes is that number`() throws {
+    let plain = try #require(decode("{by: id, range: [-1, 1]}", "{write: job, add: -1}").graph)
+    #expect(decode("{by: id, range: ['-1', 1]}", "{write: job, add: '-1'}").graph == plain)
+  }
+
   @Test func `the number of states has a limit`() {
     let decoded = decode(Self.tooMany, "{write: job, to: s1}")
     #expect(decoded.graph == nil && decoded.diagnostics.contains { $0.message.contains("\(DeclaredRow.mostStates)") })

@@ -145,6 +145,6 @@ extension GraphAssembly {
 extension Item {
   /// A whole number of either sign, within the bounds of a counter.
   var integer: Int32? {
-    plainText.flatMap { try? ScalarReading.count($0, in: -RowTables.largest...RowTables.largest).get() }.map(Int32.init)
+    text.flatMap { try? ScalarReading.count($0, in: -RowTables.largest...RowTables.largest).get() }.map(Int32.init)
   }
 }

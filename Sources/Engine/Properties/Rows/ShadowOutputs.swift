@@ -40,7 +40,7 @@ struct ShadowOutputs {
     var hasGrown = true
     while hasGrown {
       hasGrown = false
-      for work in events.indices where evidence.ledger.works[work].isFinished || evidence.isErrorIgnored(of: work) {
+      for work in events.indices where evidence.ledger.works[work].isFinished || evidence.isErrorCaught(of: work) {
         let paths = evidence.itemPaths(of: work).flatMap {
           self.paths(of: work, item: $0, event: events[work], evidence)
         }
@@ -97,12 +97,12 @@ extension Graph {
 }
 
 extension Evidence {
-  /// True if the work ended at a `fail`, and a caller goes on as if it had succeeded.
-  fileprivate func isErrorIgnored(of work: Int) -> Bool {
+  /// True if the work ended at a `fail`, and a caller can catch that error.
+  fileprivate func isErrorCaught(of work: Int) -> Bool {
     let record = ledger.works[work]
     let hasFailed = record.begun.elements.contains { graph[$0].verb.endsHandler && !graph[$0].verb.isStop }
     let callers = catalogue.index.callers(of: record.unit.handler)
-    return hasFailed && callers.flatMap(graph.nesting).contains { graph[$0].verb.onError == .ignore }
+    return hasFailed && callers.flatMap(graph.nesting).contains { graph[$0].verb.onError != .fail }
   }
 
   /// Nil for the work as a whole, and then each of its items.

@@ -187,8 +187,8 @@ extension ShadowPath {
     guard let inputs, work.begun.contains(step) else { return true }
     let signals = graph[step].verb.awaitedSignals
     let arms = signals.isEmpty ? catalogue.branchNames[step.index] : signals.map { graph[$0] }
-    let callees = evidence.calls(of: work).map { evidence.ledger.calls[$0] }.filter { $0.step == step }.flatMap(
-      \.callees)
+    let calls = evidence.calls(of: work).map { evidence.ledger.calls[$0] }.filter { $0.step == step }
+    let callees = calls.flatMap(\.callees)
     let answers =
       callees.flatMap { inputs[.reply(work: $0)] } + signals.flatMap { inputs[.signal($0, root: work.unit.root)] }
     if let answer = answers.first, case .error(let reason) = answer.value {
@@ -200,7 +200,9 @@ extension ShadowPath {
     let decided = work.rare.decisions.last { $0.choose == step }?.option
     // A wait for a single signal records no decision.
     let own = decided ?? (signals.isEmpty || work.hasTimedOut ? arms.count : 0)
-    guard let cause = answers.first?.cause, !options.contains(own) else { return true }
+    guard let cause = answers.first?.cause, calls.contains(where: \.hasFailed) || !options.contains(own) else {
+      return true
+    }
     work.rare.decisions.removeAll { $0.choose == step }
     work.rare.decisions += options.map { Decision(choose: step, option: $0, turns: []) }
     branches[step] = options.withoutRepeats

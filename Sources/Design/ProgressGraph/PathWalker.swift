@@ -223,6 +223,8 @@ final class PathWalker {
         let outcome = outcome(of: end.position)
         var next = marking(.outcome(of: step, outcome), [path.continued(by: end)])
         if case .answer(let name) = outcome {
+          // A callee that fails after its reply leaves its row as any error does.
+          if row != nil, end.position.hasFailed { next = next.changing { $0.hasFault = true } }
           return run(call.answers.first { graph[$0.name] == name }?.steps ?? [], next, event)
         }
         next = next.changing { $0.flow = .failed(outcome) }

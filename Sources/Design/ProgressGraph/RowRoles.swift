@@ -17,6 +17,9 @@ struct RowRoles {
   private let index: GraphIndex
   /// Nil for a row that nothing tests, or nothing changes.
   private let walker: PathWalker?
+  /// True if each handler that changes the row only takes it and gives it back. It is then a lock for every step, also
+  /// for one that only an error leads to.
+  private var isOnlyLock = false
   private var graph: Graph { _read { yield index.graph } }
 
   init(accesses: [StepID], beside untracked: PathWalker) {
@@ -24,11 +27,17 @@ struct RowRoles {
     index = untracked.shared.index
     let isTracked = index.graph.isTestedAndChanged(accesses) && !index.graph.isCounter(at: accesses[0])
     walker = isTracked ? PathWalker(tracking: accesses, beside: untracked) : nil
+    guard let walker else { return }
+    isOnlyLock = accesses.filter { graph[$0].changesRow }.allSatisfy { write in
+      let handler = graph[write].handler
+      return role(for: write, from: handler, walker) == .lock && isGivenBack(by: [handler])
+    }
   }
 
   /// - Parameter handlers: the step's own, and those above it. Work can begin again at each of them.
   func role(for step: StepID, below handlers: [HandlerID]) -> Role? {
     guard let walker else { return nil }
+    guard !isOnlyLock else { return .lock }
     let roles = handlers.filter(walker.usesRow).compactMap { role(for: step, from: $0, walker) }
     // A callee that takes a lock does not see that its caller releases it.
     guard roles.contains(.lock) else { return roles.min() }

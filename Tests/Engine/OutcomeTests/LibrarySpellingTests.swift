@@ -1,5 +1,4 @@
 import Checking
-import Documents
 import EngineTesting
 import LabEngine
 import LabTesting
@@ -7,69 +6,153 @@ import Primitives
 import ProgressGraph
 import Results
 import Testing
+import Tracing
 
-/// The laws of docs/judge.md#laws-of-spelling that an edit of the text can apply to any design.
+/// The laws of docs/judge.md#laws-of-spelling on the library. It has no claim that expires, so law 6 is not here.
 ///
-/// Method: each design of the library is checked before and after the edit, with single faults.
+/// Method: each design is checked with single faults before and after a `RewrittenDesign`. If that adds a call, and with it
+/// other faults, the runs with a crash at each effect are compared one by one.
 @Suite struct LibrarySpellingTests {
+  private static let designs = Sweep.sample(Files.library, small: 5)
+
+  @Test func `names change no verdict in the library`() {
+    compareChecks(minimumPercent: 60) { try $0.rename() }
+  }
+
+  @Test func `the order of lines changes no verdict in the library`() {
+    compareChecks(minimumPercent: 60) { try $0.reverse() }
+  }
+
   @Test func `a read that decides nothing changes no verdict in the library`() {
-    compare(minimumPercent: 60) { text, graph in
-      let row = YamlValue.verbatim("{by: probe_id, states: [active, blocked], initial: active}")
-      if graph.rows.isEmpty {
-        try text.set(["rows"], to: .map([.init(key: "probe", value: row)]))
-      } else {
-        try text.set(["rows", "probe"], to: row)
-      }
-      // A scenario counts on the times of its steps.
-      if !graph.scenarios.isEmpty { try text.remove(["scenarios"]) }
-      let readers = graph.nodes.filter { $0.kind != .stream && $0.kind != .client }.count { node in
-        let step = YamlValue.verbatim("{read: probe, is: {blocked: [{stop: blocked}]}}")
-        return (try? text.append(step, to: ["nodes", node.name, "do"])) != nil
-      }
-      return readers > 0
-    }
+    compareChecks(minimumPercent: 60) { try $0.addLookup() }
   }
 
-  @Test func `stating the inferred fields changes no verdict in the library`() {
-    let names = Files.library.filter { name in
-      (try? Files.load(name).graph)?.expectations.oncePerValue.contains { !$0.isStated } == true
-    }
-    compare(Sweep.sample(names, small: 5), minimumPercent: 20) { text, graph in
-      let expected = graph.expectations
-      let entries = expected.once.map { name in
-        expected.countingField(of: name).map { "{\(graph[name]): \(graph[$0])}" } ?? graph[name]
-      }
-      try text.set(["expect", "once"], to: .list(entries.map(YamlValue.verbatim)))
-      return true
-    }
+  @Test func `an insert that decides nothing changes no verdict in the library`() {
+    // Its poll has no work of its own. An insert gives it some, which `rides_out` then demands.
+    let names = Self.designs.filter { $0 != "report-export/request-and-poll.yaml" }
+    compareChecks(names, minimumPercent: 60) { try $0.addInsert() }
   }
 
-  /// - Parameter edit: returns false if it does not apply.
-  private func compare(
-    _ names: [String] = Sweep.sample(Files.library, small: 5), minimumPercent: Int,
-    _ edit: (inout YamlText, Graph) throws -> Bool
-  ) {
-    Law.check(names, minimumPercent: minimumPercent) { name in
-      let original = try Files.load(name)
-      var text = try YamlText(Array(try Files.text(name).utf8))
-      guard try edit(&text, try #require(original.graph)), case let edited = Lab.load(text.bytes, file: name),
-        edited.graph != nil
-      else { return .skipped("the edit does not apply") }
-      guard let before = broken(in: original), let after = broken(in: edited) else { return .skipped("too many runs") }
-      #expect(before == after, "\(name)")
+  @Test(arguments: [false, true])
+  func `a write behind a call changes no verdict in the library`(byError: Bool) {
+    let names = Self.designs { try $0.moveWriteBehindCall(byError: byError) }
+    check(names, minimumPercent: 50, label: "\(byError)", { try $0.moveWriteBehindCall(byError: byError) }) {
+      old, new in
+      let (graph, before, after) = (old.graph, old.loaded, new.loaded)
+      let crashes = graph.stepIDs.flatMap { step in
+        guard let effect = graph[step].effect else { return [String]() }
+        let node = graph[graph[graph[step].handler].node].name
+        return ["before", "after"].map { "{crash: \(node), \($0): \(graph[effect]), restart: 1s}" }
+      }
+      for faults in [[]] + crashes.map({ [$0] }) {
+        #expect(broken(in: before, by: faults) == broken(in: after, by: faults), "\(faults)\n\(new.source)")
+      }
       return .checked
     }
   }
 
-  /// The expectations that the search breaks, without their fields. The laws leave out the implied group of a handler:
-  /// a further step can fail, and leave that half done.
-  private func broken(in loaded: LoadedGraph) -> Set<String>? {
+  @Test func `declaring a row that guards an effect changes no verdict in the library`() {
+    compareChecks(Self.designs { try $0.declareGuardingRows() }, minimumPercent: 50) { try $0.declareGuardingRows() }
+  }
+
+  @Test func `a lock changes the field of no effect in the library`() {
+    check(Files.library, minimumPercent: 50, { try $0.addLock() }) { old, new in
+      let fields = try [old.loaded, new.loaded].map { loaded in
+        let graph = try #require(loaded.graph)
+        return graph.expectations.values.map { "\(graph[$0.effect]) \(graph[$0.field]) \($0.source)" }
+      }
+      #expect(fields[0] == fields[1], "\(new.source)")
+      return .checked
+    }
+  }
+
+  @Test func `stating the inferred fields changes no verdict in the library`() {
+    let names = Self.designs { $0.graph.expectations.oncePerValue.contains { !$0.isStated } }
+    compareChecks(names, minimumPercent: 20) { try $0.stateFields() }
+  }
+
+  @Test func `a failure remains as a warning if a list of the library leaves its effect out`() {
+    let names = Self.designs { $0.graph.expectations.once.count > 1 && $0.graph.waivers.isEmpty }
+    check(names, minimumPercent: 1, { try $0.list(once: []) }) { _, byDefault in
+      guard let failures = broken(in: byDefault.loaded), let graph = byDefault.loaded.graph else {
+        return .skipped("too many runs")
+      }
+      let effects = graph.expectations.once.map { graph[$0] }
+      for effect in effects where failures.contains("once \(effect)") && effects.count > 1 {
+        var design = byDefault
+        _ = try design.list(once: effects.filter { $0 != effect })
+        guard let report = check(design.loaded) else { continue }
+        let isWarned = report.problems.contains { ["HW908", "HW910"].contains($0.code) }
+        #expect(isWarned || report.search?.violations.isEmpty == false, "\(effect)\n\(design.source)")
+      }
+      return .checked
+    }
+  }
+
+  // MARK: Comparing
+
+  private typealias Edit = (inout RewrittenDesign) throws -> Bool
+
+  /// A sample of the designs to which the edit applies.
+  private static func designs(where applies: Edit) -> [String] {
+    let names = Files.library.filter { name in
+      guard var design = try? original(name) else { return false }
+      return (try? applies(&design)) == true
+    }
+    return Sweep.sample(names, small: 5)
+  }
+
+  private static func original(_ name: String) throws -> RewrittenDesign {
+    try RewrittenDesign(try Files.text(name), of: try #require(try Files.load(name).graph))
+  }
+
+  private func check(
+    _ names: [String], minimumPercent: Int, label: String? = nil, _ edit: Edit,
+    compare: (RewrittenDesign, RewrittenDesign) throws -> Law.Outcome
+  ) {
+    Law.check(names, minimumPercent: minimumPercent, label: label) { name in
+      let original = try Self.original(name)
+      var edited = original
+      guard try edit(&edited), edited.loaded.graph != nil else { return .skipped("the edit does not apply") }
+      return try compare(original, edited)
+    }
+  }
+
+  private func compareChecks(_ names: [String] = designs, minimumPercent: Int, _ edit: Edit) {
+    check(names, minimumPercent: minimumPercent, edit) { old, new in
+      let races = old.graph.hasRows
+      guard let before = broken(in: old.loaded, races: races), let after = broken(in: new.loaded, races: races) else {
+        return .skipped("too many runs")
+      }
+      #expect(before == after, "\(new.source)")
+      return .checked
+    }
+  }
+
+  /// Nil if the search is too long.
+  private func check(_ loaded: LoadedGraph, races: Bool = false) -> GraphReport? {
     var options = CheckOptions(run: RunOptions(logs: .ideal))
-    (options.isTraced, options.studiesOutages, options.skipsRaces) = (false, false, true)
-    options.omittedScenarios = Set(loaded.graph?.scenarios.map(\.name) ?? [])
+    (options.isTraced, options.studiesOutages, options.skipsRaces) = (false, false, !races)
     let report = Lab.check(loaded, options) { $0.tried < 5_000 ? .goOn : .stop }
-    guard let search = report.search, search.runs < 5_000 else { return nil }
-    let names = search.violations.flatMap(\.expectations).filter { !$0.hasPrefix("all_or_none") || $0.contains(",") }
-    return Set(names.map { $0.replacing(#/ by \w+$/#, with: "") })
+    return report.search.flatMap { $0.runs < 5_000 ? report : nil }
+  }
+
+  private func broken(in loaded: LoadedGraph, races: Bool = false) -> Set<String>? {
+    check(loaded, races: races)?.search.map { listed($0.violations.flatMap(\.expectations)) }
+  }
+
+  /// Nil if the faults do not name one step.
+  private func broken(in loaded: LoadedGraph, by faults: [String]) -> Set<String>? {
+    guard case .plan(let plan) = Lab.plan(loaded, scenario: nil, load: nil, faults: faults, as: "--fault") else {
+      return nil
+    }
+    return listed(Lab.run(loaded, plan, RunOptions(logs: .ideal), isTold: false).scenarios[0].violated)
+  }
+
+  /// The names without their fields. The laws leave out the implied group of a handler: a further step can fail, and
+  /// leave that half done.
+  private func listed(_ expectations: [String]) -> Set<String> {
+    let names = expectations.filter { !$0.hasPrefix("all_or_none") || $0.contains(",") }
+    return Set(names.map { RewrittenDesign.withoutPrefixes($0).replacing(#/ by \w+$/#, with: "") })
   }
 }

@@ -56,14 +56,19 @@ extension OpenWork {
         && !tests.contains { graph[$0].row != nil && cameTooEarly(position, for: $0) }
   }
 
-  /// True if other work wrote the row of this step after this work had failed.
+  /// True if other work wrote the row of this step after this work had failed, so that it could now pass.
   private func cameTooEarly(_ position: Int, for test: StepID) -> Bool {
     let work = ledger.works[position]
     let end = max(work.failedAt, work.abortedAt)
-    guard let declared = graph[test].row?.declared else {
+    guard let access = graph[test].row, let declared = access.declared else {
       return ledger.effects.contains { graph[$0.step].rowName == graph[test].rowName && $0.lastAt > end }
     }
-    return evidence.history(of: declared, under: work.unit.root)?.last.at ?? never > end
+    let later = evidence.history(of: declared, under: work.unit.root)?.entries.filter { $0.at > end } ?? []
+    return later.contains { entry in
+      graph[test].writesRow
+        ? access.accepts(entry.state, age: .forever)
+        : !work.hasTaken(Branch(at: test, option: access.branch(for: entry.state)))
+    }
   }
 
   /// True if some work chose a branch without its `signal`, as an approver does who never answers.

@@ -170,7 +170,7 @@ import Tracing
     #expect(try Self.codes(Self.workflow(steps, nodes: "ship: {do: [{compute: plan}]}")).contains(.saga) == isLeft)
   }
 
-  @Test(arguments: [("part_id", []), ("order_id", [AnomalyCode.lost])])
+  @Test(arguments: [("part_id", []), ("order_id", [AnomalyCode.lost, .partial])])
   func `a guard in an item comes before its inner items`(field: String, found: [AnomalyCode]) throws {
     let worker = """
       pack: {do: [{read: seen, row: \(field), found: [{stop: done}]}, \

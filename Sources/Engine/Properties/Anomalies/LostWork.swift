@@ -30,7 +30,7 @@ private func lostRecords(_ evidence: Evidence) -> [Anomaly] {
       let work = position.map { evidence.ledger.works[$0] }
       if let work, evidence.isTakenOver(work) || evidence.hasStandingEffect(work) { continue }
       if let work, evidence.isWithdrawn(work) { continue }
-      if let work, !work.rare.outdated.isEmpty, evidence.catalogue.expectedEffects(of: work) == 0 { continue }
+      if position.map(evidence.isOutdated) == true { continue }
       var anomaly = Anomaly(.lost, of: record, at: consumer, work, step: done >= 0 ? done : record.seenAt)
       anomaly.isOffsetLost =
         seen?.isPassedOver == true && evidence.graph.reader(consumer, of: record.channel).resume == .start
@@ -74,10 +74,11 @@ private func lostAfterAnswer(_ evidence: Evidence) -> [Anomaly] {
     guard !evidence.isHeldByEngine(record) else { return nil }
     let callees = record.callees.map { evidence.ledger.works[$0] }
     if callees.contains(where: { $0.acceptedAt >= 0 || evidence.hasStandingEffect($0) }) { return nil }
-    guard let last = callees.last(where: \.hasAnswered), last.rare.recognised.isEmpty, !evidence.isWithdrawn(last),
+    guard let position = Array(record.callees).last(where: { evidence.ledger.works[$0].hasAnswered }),
+      case let last = evidence.ledger.works[position], last.rare.recognised.isEmpty, !evidence.isWithdrawn(last),
+      !evidence.isOutdated(position),
       evidence.catalogue.bearsWork[last.unit.handler.index]
     else { return nil }
-    if !last.rare.outdated.isEmpty, evidence.catalogue.expectedEffects(of: last) == 0 { return nil }
     return Anomaly(.lost, in: last.unit, step: last.lastSeenAt).because(.repliedEarly)
   }
 }
@@ -124,6 +125,11 @@ extension Evidence {
       else { return nil }
       return graph[step].verb.output
     }
+  }
+
+  /// True if a write of the work was rejected, and it has no other effect to do.
+  fileprivate func isOutdated(_ position: Int) -> Bool {
+    !ledger.works[position].rare.outdated.isEmpty && !OwedSteps(after: DoneSteps(by: position, self)).hasEffectOrMessage
   }
 
   /// True when an effect of this work's own exists and was not taken back.

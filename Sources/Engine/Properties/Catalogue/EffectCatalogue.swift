@@ -25,10 +25,8 @@ package final class EffectCatalogue: @unchecked Sendable {
   let branchNames: [[String]]
   /// Indexed by step: `Graph.nesting`.
   let nestings: [[StepID]]
-  /// Indexed by step: the blocks of a group, and none for other steps.
-  let groupBlocks: [[Block]]
-  /// Indexed by step: `countCopies`. Empty unless a handler may skip steps.
-  private(set) var copies: [Int] = []
+  /// Indexed by step: `Graph.inlineBlocks`.
+  let blocks: [[Block]]
   /// Indexed by step: the effects that a recognised key stands for. A transaction's inbox row covers the whole group.
   private(set) var recognisedEffects: [[StepID]] = []
   /// False in a graph without `undo` and `compensated_by`.
@@ -132,7 +130,7 @@ package final class EffectCatalogue: @unchecked Sendable {
     }
     hasRows = graph.hasRows
     nestings = graph.stepIDs.map { graph.nesting(of: $0) }
-    groupBlocks = graph.stepIDs.map { graph[$0].verb.isGroup ? graph.inlineBlocks(of: $0) : [] }
+    blocks = graph.stepIDs.map(graph.inlineBlocks)
     names = graph.steps.map(index.effectNames)
     flow = EffectFlow(index, names: names)
     paths = graph.steps.contains { $0.testsRow || $0.isScan } ? HandlerPaths(index) : nil
@@ -148,7 +146,6 @@ package final class EffectCatalogue: @unchecked Sendable {
     indexSteps()
     indexHandlers()
     recognisedEffects = graph.stepIDs.map(effects(recognisedAt:))
-    if !rows.skipping.isEmpty { copies = graph.stepIDs.map(countCopies) }
     owed = graph.handlerIDs.map { flow.effects(of: $0, event: nil) }
     canUndo = undos.contains { $0 != nil } || !graph.expectations.compensatedBy.isEmpty
     hasDecisions = decisions.contains { !$0.isEmpty }

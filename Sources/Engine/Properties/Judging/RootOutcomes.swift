@@ -73,7 +73,7 @@ extension Evidence {
     guard !work.isAborted, !catalogue.isSingleEffect(work.unit.handler), !catalogue.hasRefused(work) else {
       return false
     }
-    return standingEffects(ofWork: index) >= catalogue.expectedEffects(of: work)
+    return !OwedSteps(after: DoneSteps(by: index, self)).hasEffectOrMessage
       && catalogue.index.forwardSteps(of: work.unit.handler).allSatisfy { step in
         guard case .call = graph[step].verb, !isPassedBy(step, work) else { return true }
         return work.calls.contains { ledger.calls[$0].step == step && !ledger.calls[$0].callees.isEmpty }

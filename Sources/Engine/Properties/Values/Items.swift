@@ -29,7 +29,8 @@ extension Evidence {
     }
   }
 
-  private func items(of step: StepID, inside outer: ItemPath, in work: Int) -> [ItemPath] {
+  /// The items of an `each`, or the turns of a loop, that the work has entered.
+  func items(of step: StepID, inside outer: ItemPath, in work: Int) -> [ItemPath] {
     guard let field = graph.itemField(graph[step].itemField), let count = graph[step].verb.iterations else { return [] }
     func entry(_ items: ItemPath) -> ValueLedger.Entry { ledger.values[.init(work: work, step: step, items: items)] }
     let all = (0..<count).lazy.map { field.item($0, in: outer) }
@@ -96,33 +97,6 @@ extension Evidence {
       }
     }
     return found
-  }
-
-  /// True if an item has not applied an effect of this work that is on its path.
-  func hasUnfinishedItem(_ position: Int) -> Bool {
-    guard catalogue.values.hasItems else { return false }
-    let unit = ledger.works[position].unit
-    return catalogue.effectSteps[unit.handler.index].contains { step in
-      guard catalogue.values.levels[step.index] != nil, !graph.isLeftBehind(step) else { return false }
-      return items(owing: step, in: position).contains { item in
-        let lineage = Lineage(root: unit.root, items: item)
-        guard entry(at: step, in: position, item: item).facts.isDisjoint(with: [.acted, .recognised, .outdated]),
-          !catalogue.names[step.index].contains(where: { isApplied($0, for: lineage) })
-        else { return false }
-        return isReached(step, by: record(of: position, item: item)) && !isOffPath(step, in: position, item: item)
-      }
-    }
-  }
-
-  /// False behind a `fail` or a caught error, and in a branch or under a `when` that the work has not entered.
-  private func isReached(_ step: StepID, by work: WorkRecord) -> Bool {
-    let hasFailed = work.begun.elements.contains { catalogue.endsPath($0, of: work) && !graph[$0].verb.isStop }
-    return !hasFailed && catalogue.catchingBlock(around: step, in: work) == nil
-      && catalogue.nestings[step.index].allSatisfy { inner in
-        guard graph[inner].when == nil || work.begun.contains(inner) else { return false }
-        guard let block = catalogue.index.block(around: inner), block.kind == .alternative else { return true }
-        return block.steps.contains(where: work.begun.contains)
-      }
   }
 
   // MARK: Groups

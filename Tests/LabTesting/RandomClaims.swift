@@ -53,7 +53,10 @@ public struct RandomClaims {
   /// The idempotency key of `mail`.
   public let key: String?
   private let namesRefusal: Bool
-  private let concurrency: String
+  /// The keys of the worker that say how many attempts can run at once.
+  private let capacity: String
+  /// Whether a slow step comes before the effect, so that a rival has time to meet the row.
+  private let isSlow: Bool
 
   public var isMarker: Bool { !hasSweep && !hasDesk }
 
@@ -67,7 +70,8 @@ public struct RandomClaims {
     hasDesk = random.one(in: 5)
     key = random.one(in: 3) ? nil : random.pick(["order_id", "order_id", "mail_id"])
     namesRefusal = !isQueued && random.one(in: 2)
-    concurrency = random.pick(["1", "4"])
+    capacity = random.pick(["concurrency: 1", "concurrency: 4", "instances: 2", "instances: 2, concurrency: 1"])
+    isSlow = random.one(in: 2)
   }
 
   /// Its one scenario, `random`, has this load and no faults.
@@ -106,7 +110,7 @@ public struct RandomClaims {
     let refusal = test == .answer ? "[{reply: known}, {stop: known}]" : "[{fail: Known}]"
     var handlers = test == .inline ? [] : ["check: [\(guardStep(otherwise: refusal))]"]
     if writesBehindCall, !isAtomic { handlers.append("mark: [\(mark)]") }
-    var nodes = ["  worker: {concurrency: \(concurrency), handlers: {jobs: [\(work.joined(separator: ", "))]}}"]
+    var nodes = ["  worker: {\(capacity), handlers: {jobs: [\(work.joined(separator: ", "))]}}"]
     if !handlers.isEmpty { nodes.append("  store: {concurrency: 8, handlers: {\(handlers.joined(separator: ", "))}}") }
     if hasSweep {
       let again = "{tx: [{write: seen, from: [taken], to: missing, else: [{stop: moved}]}, {send: jobs}]}"
@@ -131,7 +135,8 @@ public struct RandomClaims {
     let write = isAtomic ? [] : [writesBehindCall ? "{call: store.mark}" : mark]
     var mail = key.map { "{effect: mail, key: \($0)}" } ?? "{effect: mail}"
     if hasDecision { mail = "{choose: {wanted: [\(mail)], unwanted: []}, recorded: true}" }
-    steps += isClaimedFirst ? write + [mail] : [mail] + write
+    let body = (isSlow ? ["{compute: prepare, takes: 50ms}"] : []) + [mail]
+    steps += isClaimedFirst ? write + body : body + write
     return steps + (hasSweep ? ["{write: seen, to: done}"] : []) + release
   }
 

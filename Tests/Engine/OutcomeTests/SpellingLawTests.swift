@@ -7,6 +7,7 @@ import MachineContract
 import Primitives
 import ProgressGraph
 import Results
+import Synchronization
 import Testing
 
 /// The laws of docs/judge.md#laws-of-spelling on random designs.
@@ -15,22 +16,24 @@ import Testing
 /// runs with a crash at a step that both have are compared one by one.
 @Suite struct SpellingLawTests {
   private static let seeds = Sweep.designs(2_000, small: 24)
+  /// By the text of a design, the effects whose `once` a check breaks. Most laws begin with the same designs.
+  private static let verdicts = Mutex<[String: [String]]>([:])
 
   @Test func `names and the order of lines change no verdict`() {
-    compareChecks { $0.isMirrored = true }
+    // The lookup gives the design a second row to change places with.
+    compareChecks(of: Self.addLookup) { design, _ in design.isMirrored = true }
   }
 
-  @Test(arguments: ["customer_id", "order_id", "mail_id"])
-  func `a read that decides nothing changes no verdict`(field: String) {
-    compareChecks(label: field) { $0.lookup = field }
+  @Test func `a read that decides nothing changes no verdict`() {
+    compareChecks(Self.addLookup)
   }
 
   @Test func `an insert that decides nothing changes no verdict`() {
-    compareChecks { $0.logsRequests = true }
+    compareChecks { design, _ in design.logsRequests = true }
   }
 
   @Test func `stating the inferred field changes no verdict`() {
-    compareChecks { $0.statedField = "order_id" }
+    compareChecks { design, _ in design.statedField = "order_id" }
   }
 
   @Test func `stating the field of an implication changes no verdict`() {
@@ -49,21 +52,30 @@ import Testing
   }
 
   @Test func `an owner that every load shares already changes no verdict`() {
-    compareChecks { $0.hasOwnedKey = true }
+    compareChecks { design, _ in design.hasOwnedKey = true }
   }
 
-  @Test(arguments: [RandomClaims.Test.inline, .answer, .error], [false, true])
-  func `a test or a write behind a call changes no verdict`(test: RandomClaims.Test, writesBehindCall: Bool) {
-    guard test != .inline || writesBehindCall else { return }
-    compareRuns(minimumPercent: 100, label: "\(test), \(writesBehindCall)") { design in
+  @Test func `a test or a write behind a call changes no verdict`() {
+    compareRuns(minimumPercent: 100) { design, seed in
       var moved = design
-      (moved.test, moved.writesBehindCall) = (test, writesBehindCall)
+      moved.test = seed.isMultiple(of: 3) ? .inline : .answer
+      moved.writesBehindCall = seed % 3 < 2
       return (design, moved)
     }
   }
 
+  @Test func `an error in place of an answer changes no verdict`() {
+    compareRuns(minimumPercent: 100) { design, seed in
+      var answering = design
+      (answering.test, answering.writesBehindCall) = (.answer, seed.isMultiple(of: 2))
+      var failing = answering
+      failing.test = .error
+      return (answering, failing)
+    }
+  }
+
   @Test func `declaring a row that guards the effect changes no verdict`() {
-    compareRuns(minimumPercent: 20) { design in
+    compareRuns(minimumPercent: 20) { design, _ in
       var undeclared = design
       undeclared.isDeclared = false
       return design.isMarker && !design.isAtomic ? (design, undeclared) : nil
@@ -71,7 +83,7 @@ import Testing
   }
 
   @Test func `a claim with older has the verdicts of one that expires`() {
-    compareRuns(minimumPercent: 10) { design in
+    compareRuns(minimumPercent: 10) { design, _ in
       var (expiring, aging) = (design, design)
       (expiring.lifetime, aging.lifetime) = (.expires, .older)
       return design.isMarker && design.isAtomic ? (expiring, aging) : nil
@@ -133,24 +145,35 @@ import Testing
     ["1s", "6m"].map { "{crash: worker, \(point), restart: \($0)}" }
   }
 
-  private func compareChecks(label: String? = nil, _ rewrite: (inout RandomClaims) -> Void) {
-    Law.check(Self.seeds, minimumPercent: 100, label: label) { seed in
+  private typealias Rewrite = (inout RandomClaims, _ seed: UInt64) -> Void
+
+  private static func addLookup(to design: inout RandomClaims, seed: UInt64) {
+    design.lookup = ["customer_id", "order_id", "mail_id"][Int(seed / 3 % 3)]
+  }
+
+  private func compareChecks(of prepare: Rewrite = { _, _ in }, _ rewrite: Rewrite) {
+    Law.check(Self.seeds, minimumPercent: 100) { seed in
       var design = RandomClaims(seed: seed)
       design.test = RandomClaims.Test.allCases[Int(seed % 3)]
+      prepare(&design, seed)
       var other = design
-      rewrite(&other)
-      let verdicts = try [design, other].map { try check($0.text()).effectsWithBrokenOnce }
+      rewrite(&other, seed)
+      let verdicts = try [design.text(), other.text()].map { text in
+        let broken = try Self.verdicts.withLock { $0[text] } ?? check(text).effectsWithBrokenOnce
+        Self.verdicts.withLock { $0[text] = broken }
+        return broken
+      }
       #expect(verdicts[0] == verdicts[1], "\(design.text())\n\(other.text())")
       return .checked
     }
   }
 
   /// - Parameter spellings: nil if the law does not apply to the design.
-  private func compareRuns(
-    minimumPercent: Int, label: String? = nil, _ spellings: (RandomClaims) -> (RandomClaims, RandomClaims)?
-  ) {
-    Law.check(Self.seeds, minimumPercent: minimumPercent, label: label) { seed in
-      guard let (one, other) = spellings(RandomClaims(seed: seed)) else { return .skipped("it has no other spelling") }
+  private func compareRuns(minimumPercent: Int, _ spellings: (RandomClaims, UInt64) -> (RandomClaims, RandomClaims)?) {
+    Law.check(Self.seeds, minimumPercent: minimumPercent) { seed in
+      guard let (one, other) = spellings(RandomClaims(seed: seed), seed) else {
+        return .skipped("it has no other spelling")
+      }
       for load in ["1", "{count: 2, every: 20m, same: [order_id]}"] {
         for crash in Self.crashes {
           let runs = try [one, other].map { try RandomRun(seed: seed, design: $0.text(load: load), faults: [crash]) }

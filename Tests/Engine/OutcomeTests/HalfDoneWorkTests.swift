@@ -1,0 +1,48 @@
+import EngineTesting
+import ProgressGraph
+import Testing
+
+/// docs/judge.md#half-done-work.
+///
+/// Method: a consumer that acknowledges first crashes once, so nothing triggers its work again.
+@Suite struct HalfDoneWorkTests {
+  private static let lookup = "{read: account, is: {blocked: [{stop: blocked}]}}, "
+
+  @Test(arguments: [
+    ("{effect: pack}, {compute: gap}, {effect: parcel}", true),
+    ("{effect: pack}, {effect: parcel}, {compute: gap}", false),
+    ("{effect: pack}, {compute: gap}, {effect: pack}", true),
+    ("{each: 2, by: item_id, do: [{effect: pack, key: item_id}]}, {compute: gap}, {effect: parcel}", true),
+    ("{effect: pack}, {compute: gap}, {call: depot}", true),
+    ("{effect: pack}, {choose: {far: [{compute: gap}, {call: depot}], near: []}}", true),
+    ("{effect: pack}, {compute: gap}, {choose: {far: [{effect: parcel}], near: []}}", false),
+    ("{effect: pack}, {compute: gap}, {choose: {far: [{effect: parcel}], near: [{effect: note}]}}", true),
+  ])
+  func `a lookup does not change what is half done`(steps: String, isPartial: Bool) throws {
+    for first in ["", Self.lookup] {
+      let run = try JudgedRun(Self.design(first + steps), "{crash: shop, before: gap, restart: 1s}")
+      #expect(run.outcome.contains(.partial) == isPartial, "\(first)")
+    }
+  }
+
+  @Test(arguments: [true, false])
+  func `an effect before a fan-out needs one strand that does not stop`(doAllStop: Bool) throws {
+    let stop = "{read: account, is: {active: [{stop: full}]}}, "
+    let strands = "[[\(stop){effect: parcel}], [\(doAllStop ? stop : ""){effect: note}]]"
+    let run = try JudgedRun(Self.design("{effect: pack}, {parallel: \(strands)}"))
+    #expect(run.outcome.contains(.partial) == doAllStop)
+  }
+
+  private static func design(_ steps: String) -> String {
+    let rows = "rows: {account: {by: account_id, states: [active, blocked], initial: active}}"
+    return """
+      \(steps.contains("account") ? rows : "")
+      channels: {orders: {kind: queue}}
+      nodes:
+        web: {kind: client, do: [{send: orders}]}
+        shop: {trigger: orders, ack: before, do: [\(steps)]}
+        \(steps.contains("depot") ? "depot: {do: [{effect: booking}]}" : "")
+
+      """
+  }
+}

@@ -31,7 +31,7 @@ import Testing
     #expect(outcomes == [false, true])
   }
 
-  /// This is why the judge follows the path itself. A second run takes one branch, and the order of the lines picks it.
+  /// This is why the judge follows the path itself. A second run takes one branch, which depends on their order.
   @Test(arguments: [
     ("wanted: [{send: parcels}], unwanted: []", true), ("unwanted: [], wanted: [{send: parcels}]", false),
   ])

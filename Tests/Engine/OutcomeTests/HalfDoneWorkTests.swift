@@ -14,7 +14,7 @@ import Testing
     ("{effect: pack}, {compute: gap}, {effect: pack}", true),
     ("{each: 2, by: item_id, do: [{effect: pack, key: item_id}]}, {compute: gap}, {effect: parcel}", true),
     ("{effect: pack}, {compute: gap}, {call: depot}", true),
-    ("{effect: pack}, {choose: {far: [{compute: gap}, {call: depot}], near: []}}", true),
+    ("{effect: pack}, {choose: {near: [], far: [{compute: gap}, {call: depot}]}}", true),
     ("{effect: pack}, {compute: gap}, {choose: {far: [{effect: parcel}], near: []}}", false),
     ("{effect: pack}, {compute: gap}, {choose: {far: [{effect: parcel}], near: [{effect: note}]}}", true),
   ])

@@ -33,7 +33,7 @@ import Testing
   }
 
   @Test func `stating the inferred field changes no verdict`() {
-    compareChecks { design, _ in design.statedField = "order_id" }
+    compareChecks(of: Self.addLookup) { design, _ in design.statedField = "order_id" }
   }
 
   @Test func `stating the field of an implication changes no verdict`() {

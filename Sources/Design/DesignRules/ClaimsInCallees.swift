@@ -44,7 +44,7 @@ extension Design {
     }
     guard let refusal = graph[claim].row?.otherwise else { return true }
     guard let reply = refusal.first, case .reply(let answer) = graph[reply].verb, graph[reply].when == nil else {
-      return graph.alwaysFails(refusal) && !steps(in: claim).contains { graph[$0].isReply }
+      return graph.alwaysFails(refusal) && !graph.steps(in: claim).contains { graph[$0].isReply }
     }
     if let around { return around.name != graph[answer] }
     return graph[call].verb.arms.contains { $0.name == answer && graph.ends($0.steps) }

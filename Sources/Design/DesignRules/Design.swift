@@ -60,11 +60,6 @@ struct Design: Sendable {
   /// True for an effect, a message or a call: skipping it loses something.
   func bearsWork(_ step: StepID) -> Bool { effectName(of: step) != nil || graph[step].isCall }
 
-  /// All steps that are nested in this one.
-  func steps(in owner: StepID) -> [StepID] {
-    graph.blocks(of: owner).flatMap(\.steps).flatMap { [$0] + steps(in: $0) }
-  }
-
   /// Everything that an expectation can call the step's effect by.
   func names(of step: StepID) -> [String] {
     guard let name = effectName(of: step) else { return [] }

@@ -69,6 +69,11 @@ extension Graph {
   /// The blocks that can run before the next step does: all but the `undo`.
   public func inlineBlocks(of id: StepID) -> [Block] { blocks(of: id).filter { $0.kind != .compensation } }
 
+  /// All steps that are nested in this one. They follow it in the order of ids.
+  public func steps(in owner: StepID) -> [StepID] {
+    steps[(owner.index + 1)...].prefix { $0.parent.map { $0 >= owner } ?? false }.indices.map { StepID($0) }
+  }
+
   /// The block that lists the step; nil at the top of a handler. `GraphIndex` answers in constant time.
   public func block(around step: StepID) -> Block? {
     self[step].parent.flatMap { blocks(of: $0).first { $0.steps.contains(step) } }

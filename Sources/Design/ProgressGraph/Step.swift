@@ -181,4 +181,13 @@ public struct Choose: Hashable, Sendable {
 public enum Join: Hashable, Sendable {
   case all, any
   case count(Int)
+
+  /// How many of that many strands have to end.
+  public func needed(of strands: Int) -> Int {
+    switch self {
+    case .all: strands
+    case .any: 1
+    case .count(let count): min(count, strands)
+    }
+  }
 }

@@ -13,6 +13,11 @@ import Testing
     ("{effect: pack}, {effect: parcel}, {compute: gap}", false),
     ("{effect: pack}, {compute: gap}, {effect: pack}", true),
     ("{each: 2, by: item_id, do: [{effect: pack, key: item_id}]}, {compute: gap}, {effect: parcel}", true),
+    ("{each: 1, by: item_id, do: [{write: ledger}, {compute: gap}, {write: ledger}]}", true),
+    ("{effect: pack}, {compute: gap}, {parallel: [[{effect: parcel}], [{effect: note}]], join: any}", true),
+    (
+      "{parallel: [[{effect: parcel}], [{compute: slow, takes: 1m}, {effect: note}]], join: any}, {compute: gap}", false
+    ),
     ("{effect: pack}, {compute: gap}, {call: depot}", true),
     ("{effect: pack}, {choose: {near: [], far: [{compute: gap}, {call: depot}]}}", true),
     ("{effect: pack}, {compute: gap}, {choose: {far: [{effect: parcel}], near: []}}", false),
@@ -31,6 +36,17 @@ import Testing
     let strands = "[[\(stop){effect: parcel}], [\(doAllStop ? stop : ""){effect: note}]]"
     let run = try JudgedRun(Self.design("{effect: pack}, {parallel: \(strands)}"))
     #expect(run.outcome.contains(.partial) == doAllStop)
+  }
+
+  @Test(arguments: [
+    "parallel: [[{effect: parcel}], [{effect: note}]], join: any", "each: 3, do: [{effect: parcel}], join: 2",
+  ])
+  func `a retry that stops owes as many strands as the join needs`(fanOut: String) throws {
+    let claim = "{write: account, from: [active], to: blocked, else: [{stop: seen}]}"
+    let design = Self.design("\(claim), {effect: pack}, {compute: gap}, {\(fanOut)}").replacing(
+      "ack: before, ", with: "")
+    #expect(try JudgedRun(design, "{crash: shop, before: gap, restart: 1s}").outcome.contains(.partial))
+    #expect(try !JudgedRun(design).outcome.contains(.partial))
   }
 
   private static func design(_ steps: String) -> String {

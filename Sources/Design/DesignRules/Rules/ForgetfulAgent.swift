@@ -65,7 +65,7 @@ enum ForgetfulAgent: Rule {
     return Finding(
       name, "`\(name)` does not store its decision: a second run can differ, and both take effect", at: .step(step),
       related: [.init(.step(acts), "already done when the second run picks another branch")]
-    ).exempt(if: !design.index.changesState(design.steps(in: step)))
+    ).exempt(if: !design.index.changesState(design.graph.steps(in: step)))
   }
 
   private static func firstWork(in steps: [StepID], _ design: Design) -> StepID? {

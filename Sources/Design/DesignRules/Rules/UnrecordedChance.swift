@@ -63,7 +63,7 @@ enum UnrecordedChance: Rule {
       let block = graph.blocks(repeating: step).first
     else { return nil }
     let node = design.node(of: step)
-    let work = design.steps(in: step).filter(design.bearsWork)
+    let work = design.graph.steps(in: step).filter(design.bearsWork)
     guard design.index.changesState(work),
       work.contains(where: { node.work == .durable || design.repetitionByBlock(of: $0) != nil })
     else { return nil }

@@ -267,12 +267,7 @@ public struct Program: Equatable, Sendable {
       instructions.append(.endStrand)
       return start
     }
-    let needed =
-      switch join {
-      case .all: strands.count
-      case .any: 1
-      case .count(let count): min(count, strands.count)
-      }
+    let needed = join.needed(of: strands.count)
     fans[id] = Fan(
       targets: strands.map { starts[$0] }, needed: needed, end: instructions.count, hasUndos: undos.count > outerUndos)
   }

@@ -96,6 +96,11 @@ extension EffectCatalogue {
     work.rare.control.errors.isEmpty ? nil : graph.bodies(around: step).first(where: work.hasCaughtError)
   }
 
+  /// True if this step or one inside it began: branches may announce only their leaves.
+  func hasBegun(_ step: StepID, _ begun: IdentifierSet<StepID>) -> Bool {
+    begun.contains(step) || graph.steps(in: step).contains(where: begun.contains)
+  }
+
   /// True if the latest attempt has ended the step. A replay passes an activity without naming the steps in it.
   func hasEnded(_ step: StepID, in work: WorkRecord) -> Bool {
     if work.ended.contains(step) { return true }
@@ -109,6 +114,11 @@ extension EffectCatalogue {
   func endsPath(_ step: StepID, of work: WorkRecord) -> Bool {
     guard case .fail(_, let isRetryable) = graph[step].verb else { return graph[step].verb.isStop }
     return !isRetryable && catchingBlock(around: step, in: work) == nil
+  }
+
+  /// True if the work came to a `fail` or `stop` of its own, so that its path ends there.
+  func hasRefused(_ work: WorkRecord) -> Bool {
+    index.steps(of: work.unit.handler).contains { work.begun.contains($0) && endsPath($0, of: work) }
   }
 
   /// True for a `fail` that ran, unless a block caught it or a later attempt at its activity got past it.

@@ -53,7 +53,7 @@ struct DoneSteps {
 
   /// True if a forward effect of the step, or of one inside it, remains.
   func hasLeftEffect(in step: StepID) -> Bool {
-    graph.steps(in: step).contains { inner in
+    ([step] + graph.steps(in: step)).contains { inner in
       work.begun.contains(inner) && catalogue.index[inner].role == .forward
         && effects(at: inner).contains(where: evidence.stands)
     }
@@ -86,8 +86,12 @@ struct DoneSteps {
     let own = effects(at: step).count
     guard own < needed else { return true }
     if let item {
+      // Values do not tell steps apart, so the same effect at another step of this work would pass for this one.
+      let hasTwin = work.effects.contains {
+        isEffect($0, of: step) && ledger.effects[$0].identity.ordinal != catalogue.ordinals[step.index]
+      }
       let lineage = Lineage(root: work.unit.root, items: item)
-      return own == 0 && catalogue.names[step.index].contains { evidence.isApplied($0, for: lineage) }
+      return own == 0 && !hasTwin && catalogue.names[step.index].contains { evidence.isApplied($0, for: lineage) }
     }
     // The messages of several jobs, such as the votes of a count, can be alike.
     let isOutputOfJob = graph[step].verb.output != nil && catalogue.isStream[work.unit.node.index]
@@ -112,24 +116,5 @@ struct DoneSteps {
 
   private func canStandIn(_ other: Int, at step: StepID) -> Bool {
     other != position && (ledger.works[other].unit.root == work.unit.root || catalogue.rows.guarded.contains(step))
-  }
-}
-
-extension Graph {
-  /// The step and all that are nested in it. They follow it in the order of ids.
-  func steps(in step: StepID) -> [StepID] {
-    [step] + steps[(step.index + 1)...].prefix { $0.parent.map { $0 >= step } ?? false }.indices.map { StepID($0) }
-  }
-}
-
-extension EffectCatalogue {
-  /// True if this step or one inside it began: branches may announce only their leaves.
-  func hasBegun(_ step: StepID, _ begun: IdentifierSet<StepID>) -> Bool {
-    begun.contains(step) || graph.steps(in: step).contains(where: begun.contains)
-  }
-
-  /// True if the work came to a `fail` or `stop` of its own, so that its path ends there.
-  func hasRefused(_ work: WorkRecord) -> Bool {
-    index.steps(of: work.unit.handler).contains { work.begun.contains($0) && endsPath($0, of: work) }
   }
 }

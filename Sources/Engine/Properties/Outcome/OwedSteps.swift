@@ -58,7 +58,7 @@ struct OwedSteps {
     let isKnownTransaction = graph[step].verb.isTransaction && work.rare.recognised.contains(step)
     guard !catalogue.blocks[step.index].isEmpty, !isKnownTransaction else { return Rest(owed: own) }
     let parts = done.items(of: step).map { OwedSteps(after: $0).with(copies: copies) }
-    if graph[step].verb.forks { return joined(parts.flatMap { $0.strands(of: step) }, at: step) }
+    if let join = graph[step].verb.join { return joined(parts, by: join, at: step) }
     let turns = parts.map { $0.branches(of: step) }
     // The path goes on if one of the branches of the last turn does.
     let ends = turns.last?.map(\.end) ?? []
@@ -67,17 +67,26 @@ struct OwedSteps {
 
   // MARK: Fan-outs
 
-  private func strands(of step: StepID) -> [Rest] {
+  /// - Parameter iterations: how many strands of an `each` without `by` have to be done.
+  private func strands(of step: StepID, iterations: Int) -> [Rest] {
     let hasEnded = graph.steps(in: step).contains { work.begun.contains($0) && graph[$0].verb.endsHandler }
-    let count = graph[step].itemField != nil || hasEnded ? 1 : copies * (graph[step].verb.iterations ?? 1)
+    let count = graph[step].itemField != nil || hasEnded ? 1 : copies * iterations
     return catalogue.blocks[step.index].map { with(copies: count).rest(of: $0.steps) }
   }
 
-  /// A `stop` ends only its strand. A `fail`, or a join that does not need them all, keeps the strands from going on.
-  private func joined(_ strands: [Rest], at step: StepID) -> Rest {
+  /// True once as many strands owe nothing as the join waits for.
+  private func hasEnough(_ parts: [OwedSteps], for join: Join, at step: StepID) -> Bool {
+    let iterations = join.needed(of: graph[step].verb.iterations ?? 1)
+    let strands = parts.flatMap { $0.strands(of: step, iterations: iterations) }
+    return strands.count(where: \.owed.isEmpty) >= join.needed(of: strands.count)
+  }
+
+  /// A `stop` ends only its strand. A `fail`, or a join that has enough of them, keeps the strands from going on.
+  private func joined(_ parts: [OwedSteps], by join: Join, at step: StepID) -> Rest {
+    let strands = parts.flatMap { $0.strands(of: step, iterations: graph[step].verb.iterations ?? 1) }
     let failure = strands.compactMap(\.end).first { !graph[$0].verb.isStop }
     let owed = strands.flatMap(\.owed)
-    if failure != nil || graph[step].verb.join != .all {
+    if failure != nil || join != .all && hasEnough(parts, for: join, at: step) {
       return Rest(owed: work.isFinished ? [] : owed.filter(work.begun.contains), end: failure)
     }
     // The work goes on as if the fan-out had run, so an effect before it needs one strand that did not stop.
@@ -112,7 +121,9 @@ struct OwedSteps {
   private func unfinished(_ options: [[StepID]], of step: StepID) -> [Rest] {
     let last = work.options(at: step).grouped(by: \.strand).compactMap(\.last?.option)
     let taken = (last + options.indices.filter { options[$0].contains(where: done.hasLeftEffect) }).withoutRepeats
-    let rests = taken.map { option in with(copies: max(1, last.count { $0 == option })).rest(of: option, among: options)
+    let rests = taken.map { option in
+      let strands = last.count { $0 == option }
+      return with(copies: max(1, strands)).rest(of: option, among: options)
     }
     let isOpen = taken.isEmpty || graph[step].row == nil && !last.isEmpty && last.count < copies
     return isOpen ? rests + least(of: undecided(options, of: step)) : rests

@@ -35,9 +35,8 @@ import Tracing
 
   @Test(arguments: [false, true])
   func `a write behind a call changes no verdict in the library`(byError: Bool) {
-    let names = Self.designs { try $0.moveWriteBehindCall(byError: byError) }
-    check(names, minimumPercent: 50, label: "\(byError)", { try $0.moveWriteBehindCall(byError: byError) }) {
-      old, new in
+    let move: Edit = { try $0.moveWriteBehindCall(byError: byError) }
+    check(Self.designs(where: move), minimumPercent: 50, label: "\(byError)", move) { old, new in
       let (graph, before, after) = (old.graph, old.loaded, new.loaded)
       let crashes = graph.stepIDs.flatMap { step in
         guard let effect = graph[step].effect else { return [String]() }
@@ -56,7 +55,8 @@ import Tracing
   }
 
   @Test func `a lock changes the field of no effect in the library`() {
-    check(Files.library, minimumPercent: 50, { try $0.addLock() }) { old, new in
+    let addLock: Edit = { try $0.addLock() }
+    check(Files.library, minimumPercent: 50, addLock) { old, new in
       let fields = try [old.loaded, new.loaded].map { loaded in
         let graph = try #require(loaded.graph)
         return graph.expectations.values.map { "\(graph[$0.effect]) \(graph[$0.field]) \($0.source)" }
@@ -73,7 +73,8 @@ import Tracing
 
   @Test func `a failure remains as a warning if a list of the library leaves its effect out`() {
     let names = Self.designs { $0.graph.expectations.once.count > 1 && $0.graph.waivers.isEmpty }
-    check(names, minimumPercent: 1, { try $0.list(once: []) }) { _, byDefault in
+    let removeList: Edit = { try $0.list(once: []) }
+    check(names, minimumPercent: 1, removeList) { _, byDefault in
       guard let failures = broken(in: byDefault.loaded), let graph = byDefault.loaded.graph else {
         return .skipped("too many runs")
       }

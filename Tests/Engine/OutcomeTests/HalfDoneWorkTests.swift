@@ -18,6 +18,7 @@ import Testing
     (
       "{parallel: [[{effect: parcel}], [{compute: slow, takes: 1m}, {effect: note}]], join: any}, {compute: gap}", false
     ),
+    ("{effect: pack}, {compute: gap}, {parallel: [[{effect: parcel}], [{compute: look}]], join: any}", true),
     ("{effect: pack}, {compute: gap}, {call: depot}", true),
     ("{effect: pack}, {choose: {near: [], far: [{compute: gap}, {call: depot}]}}", true),
     ("{effect: pack}, {compute: gap}, {choose: {far: [{effect: parcel}], near: []}}", false),

@@ -74,8 +74,9 @@ struct OwedSteps {
     return catalogue.blocks[step.index].map { with(copies: count).rest(of: $0.steps) }
   }
 
-  /// True once as many strands owe nothing as the join waits for.
+  /// True once the fan-out has begun, and as many strands owe nothing as the join waits for.
   private func hasEnough(_ parts: [OwedSteps], for join: Join, at step: StepID) -> Bool {
+    guard catalogue.hasBegun(step, work.begun) else { return false }
     let iterations = join.needed(of: graph[step].verb.iterations ?? 1)
     let strands = parts.flatMap { $0.strands(of: step, iterations: iterations) }
     return strands.count(where: \.owed.isEmpty) >= join.needed(of: strands.count)

@@ -37,3 +37,8 @@ scenarios:
     result: done
     effects: {card: 2, email: 2}
     outcome: [DUP]
+  the-cards-are-down-until-one-execution-gives-up:
+    summary: Three executions overlap. The first gives up with its card issued, and a later one finishes the order.
+    faults: [{crash: cards, after: card, restart: 80m}]
+    result: done
+    outcome: [DUP, PARKED, SAGA]

@@ -37,7 +37,7 @@ nodes:
   ship: {team: logistics, handlers: {book: [{call: rates, timeout: 800ms}, {effect: label, key: order_id}],
     cancel: [{effect: void, key: order_id, cancels: label}]}}
   rates: {kind: external, latency: 100ms, do: [{read: quotes}]}
-  ledger: {team: money, trigger: confirmed, do: [{tx: [{write: entry, key: order_id}, {send: payouts}]}]}
+  ledger: {team: money, trigger: confirmed, do: [{tx: [{write: entry, key: order_id}, {send: payouts}], dedup: true}]}
   payout: {team: money, trigger: payouts, do: [{call: kyc, timeout: 500ms}, {call: bank, key: order_id, timeout: 3s}]}
   kyc: {team: trust, do: [{read: sellers}]}
   bank: {kind: external, idempotency: true, latency: 300ms, do: [{effect: transfer, key: order_id}]}

@@ -25,7 +25,7 @@ import Testing
     }
     let search = try #require(try JSONReport(run(["merge", "part.json", "--format", "json"]).output).search())
     #expect(search["depth"] as? String == "faults" && search["stoppedBy"] as? String == "depth")
-    #expect(search["runs"] as? Int ?? .max < 7_000)
+    #expect(search["runs"] as? Int ?? .max < 12_000)
   }
 
   @Test func `a failing application stops early, and keeps its advice`() throws {

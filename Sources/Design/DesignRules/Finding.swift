@@ -66,7 +66,7 @@ public struct Finding: Equatable, Sendable {
     return finding
   }
 
-  func reported(since release: String?) -> Finding {
+  package func reported(since release: String?) -> Finding {
     var finding = self
     finding.since = release
     return finding

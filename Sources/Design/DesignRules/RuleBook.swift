@@ -47,23 +47,6 @@ public enum RuleBook {
     CopyOfACopy.self, UnrecordedEffect.self, LossyStreamOutput.self,
   ]
 
-  /// The races that only the default of `concurrency` prevents, as findings of HW212.
-  public static func racesHiddenByDefault(in graph: Graph, _ options: RuleOptions) -> [Finding] {
-    guard graph.hasRows, !options.isOff(RacingWrite.guide.code) else { return [] }
-    var wider = graph
-    for id in graph.nodeIDs where !graph[id].statesConcurrency && graph[id].concurrency == 1 {
-      wider.nodes[id.index].concurrency = 2
-    }
-    let known = RacingWrite.findings(in: Design(graph)).map(\.place)
-    let design = Design(wider)
-    let hidden = RacingWrite.findings(in: design).filter { !$0.isExempt && !known.contains($0.place) }
-    return hidden.map { finding in
-      var finding = finding
-      finding.code = RacingWrite.guide.code
-      return finding
-    }
-  }
-
   /// The findings of all rules in the order of their codes, with waivers applied, then the findings about waivers.
   public static func judge(_ graph: Graph, _ options: RuleOptions = RuleOptions(), keepingExempt: Bool = false)
     -> [Finding]

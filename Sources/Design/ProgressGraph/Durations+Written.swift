@@ -26,3 +26,8 @@ extension DurationRange {
     }
   }
 }
+
+extension ForcedChoices.ResponseTime {
+  /// As `--takes` has it.
+  public var text: String { "\(step)=\(length.exact)" }
+}

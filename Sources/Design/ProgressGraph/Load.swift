@@ -70,6 +70,13 @@ public struct Load: Hashable, Sendable {
   /// One with `starts` never is.
   public var isMeasured: Bool { starts.isEmpty && (count > 2 || !isEven) }
 
+  /// The time between the requests of a usual load.
+  public static let usualDistance = SimDuration.milliseconds(1)
+
+  /// True if its requests share a field and come right after each other, so that another distance can matter.
+  public var canBeSpaced: Bool { count > 1 && !same.isEmpty && every == Self.usualDistance }
+  public var isSpaced: Bool { count > 1 && every > Self.usualDistance }
+
   /// This load with at least one request for each of these entry points; nil if it is uneven or too large for that.
   public func starting(at starts: [Int]) -> Load? {
     guard !starts.isEmpty else { return self }

@@ -47,6 +47,8 @@ public final class Deployment: Sendable {
   let isShared: [Bool]
   /// True where machines tell of their lines.
   let isMeasured: Bool
+  /// Those that replace the design's in one run. For lookup only.
+  private let responseTimes: [StepID: SimDuration]
   public let rules: ReleaseRules
 
   /// Which log stands under channels and journals.
@@ -88,6 +90,7 @@ public final class Deployment: Sendable {
 
   public init(_ source: Graph, logs: LogChoice, rules: ReleaseRules = .current) {
     (self.rules, isMeasured) = (rules, false)
+    responseTimes = [:]
     var graph = source
     graph.adopt(rules)
     let implied = Self.nameImpliedEffects(in: &graph)
@@ -129,7 +132,8 @@ public final class Deployment: Sendable {
     self.graph = graph
   }
 
-  private init(_ other: Deployment, sharing fields: [NameID], isMeasured: Bool) {
+  private init(_ other: Deployment, sharing fields: [NameID], isMeasured: Bool, responseTimes: [StepID: SimDuration]) {
+    self.responseTimes = responseTimes
     (rules, self.isMeasured) = (other.rules, isMeasured)
     graph = other.graph
     logs = other.logs
@@ -153,8 +157,16 @@ public final class Deployment: Sendable {
 
   /// The same machines for a load whose triggers have one value of these fields. Cheap: everything else is shared.
   public func sharing(_ fields: [NameID], isMeasured: Bool = false) -> Deployment {
-    fields.isEmpty && isMeasured == self.isMeasured ? self : Deployment(self, sharing: fields, isMeasured: isMeasured)
+    guard !fields.isEmpty || isMeasured != self.isMeasured else { return self }
+    return Deployment(self, sharing: fields, isMeasured: isMeasured, responseTimes: responseTimes)
   }
+
+  /// The same machines, with people who take these times to answer.
+  public func answering(after times: [StepID: SimDuration]) -> Deployment {
+    times == responseTimes ? self : Deployment(self, sharing: [], isMeasured: isMeasured, responseTimes: times)
+  }
+
+  public func responseTime(at step: StepID) -> SimDuration { responseTimes[step] ?? graph.responseTime(at: step) }
 
   public var sharedFields: [NameID] { isShared.indices.filter { isShared[$0] }.map { NameID($0) } }
 

@@ -45,11 +45,13 @@ extension Edge.End: Codable {
 
 extension ForcedChoices: Codable {
   public init(from decoder: any Decoder) throws {
-    guard let choices = ForcedChoices(try String(from: decoder)) else {
+    let texts = try [String](from: decoder)
+    guard var choices = texts.first.flatMap({ ForcedChoices($0) }) else {
       throw DecodingError.dataCorrupted(.init(codingPath: decoder.codingPath, debugDescription: "expected choices"))
     }
+    choices.responseTimes = texts.dropFirst().compactMap { ResponseTime($0) }
     self = choices
   }
 
-  public func encode(to encoder: any Encoder) throws { try text.encode(to: encoder) }
+  public func encode(to encoder: any Encoder) throws { try ([text] + responseTimes.map(\.text)).encode(to: encoder) }
 }

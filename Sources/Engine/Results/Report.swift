@@ -138,6 +138,8 @@ public struct GraphReport: Equatable, Codable, Sendable {
   public var assumptions: [String]?
   /// The same for the defaults of real clients that no trial has decided; nil if there are none.
   public var untriedDefaults: [String]?
+  /// The fingerprints of the baseline's entries whose random run no longer fails; nil if there are none.
+  public var passingRandomRuns: [String]?
   /// In the order of their findings; nil if the check did not come to the trials.
   public var harmfulDefaults: [HarmfulDefault]?
   /// True for a design out of infrastructure files. Optional, because stored parts of a check need not have it.

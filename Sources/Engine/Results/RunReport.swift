@@ -138,6 +138,8 @@ public struct SearchReport: Equatable, Codable, Sendable {
   public var outageGaps: [String]?
   /// Of each run; empty unless the check was asked for them.
   package var harms: [RunHarms] = []
+  /// The runs of the random round, which are not among `runs`; nil if there was none.
+  public var randomRuns: Int?
   /// How many random schedules were asked for; their runs are among `runs`.
   public var seeds = 0
   /// Nil where no interleavings were explored.
@@ -164,12 +166,15 @@ public struct RaceReport: Equatable, Codable, Sendable {
   public var orders = 0
   /// Where there were too many: up to how many holds all orders were run. Nil where none was left out.
   public var holds: Int?
+  /// The same for the runs with a fault.
+  public var holdsAfterFault: Int?
 
   public init() {}
 
   public mutating func merge(_ other: RaceReport) {
     orders += other.orders
     holds = [holds, other.holds].compactMap(\.self).min()
+    holdsAfterFault = [holdsAfterFault, other.holdsAfterFault].compactMap(\.self).min()
   }
 }
 
@@ -210,6 +215,8 @@ public struct ViolationReport: Equatable, Codable, Sendable {
   /// Those of `expectations` that this run breaks, where other runs of the same finding break more; else nil.
   public var brokenHere: [String]?
   public var mechanism = Mechanism.usual
+  /// True if only a random run has shown it; else nil.
+  public var isRandom: Bool?
   /// In a finished report, set only if another violation has the same code and subject, and another ending.
   public var ending: Ending?
   /// Mildest first; empty unless the check was asked for them.

@@ -18,6 +18,8 @@ struct FaultSearch {
   /// In the order of the setups, and those of them whose faults this shard has a part in.
   private(set) var loads: [PathSearch] = []
   private(set) var ownLoads: [PathSearch] = []
+  /// The sum of the lengths of the paths of the first round, which is the same in every shard.
+  private(set) var size = 0
   private let setups: [RunSetup]
   private let options: SearchOptions
   private let crew: any Crew
@@ -27,6 +29,12 @@ struct FaultSearch {
   private static let deepRunsPerOrder = 5
   /// The same for each path of a second arrival, which gets faults of its own.
   private static let deepRunsPerArrival = 100
+
+  // With these a small design is searched whole. They are in steps, so that they cost a large one no more time.
+  /// What the faults take in the variations that reach nothing new.
+  private static let stepsOfVariations = 3_000_000
+  /// What the races after a fault take.
+  private static let stepsOfRaces = 3_000_000
 
   /// - Parameter setups: one for each load, all of one design.
   init(_ setups: [RunSetup], _ options: SearchOptions, crew: any Crew) {
@@ -42,19 +50,25 @@ struct FaultSearch {
       tally, rounds: SearchRound.allCases.filter(needs), options, crew: crew, progress: progress)
     control.onFindings = onFindings
     loads = setups.enumerated().map { PathSearch($1, number: $0, options, control) }
+    if options.triesAdditions, options.onlyLoad == nil, !options.skipsRaces {
+      for load in loads { load.laterRequests = LaterRequests(after: load.setup, among: setups, options, control) }
+    }
     if let isFailing { control.isFailing = { [loads] in isFailing($0, loads.symmetry) } }
     // The loads refer to the control.
     defer { control.isFailing = nil }
     // Every shard does the first two rounds, since they decide how the others are divided.
-    for load in loads { load.run(.noFault) }
+    findPaths()
     ownLoads = loads.sorted { $0.size < $1.size }
+    size = loads.reduce(0) { $0 + $1.size }
+    if options.triesAdditions, options.faults > 0 { dealOutSteps() }
     run([.simpleRaces])
     if !options.share.hasRest { control.tally.forgetCounts() }
     let deepRuns = loads.reduce(0) {
       $0 + Self.deepRunsPerOrder * $1.knownOrders + Self.deepRunsPerArrival * $1.arrivalPaths
     }
     let obstacle = obstacle(toDeepRuns: deepRuns)
-    if hasRaces, obstacle == nil { divideByLoads() }
+    // Later requests and the last round choose among the runs of all faults of a load.
+    divide { [hasRaces] in hasRaces && obstacle == nil || $0.laterRequests != nil }
     run([.shortFaults, .longFaults])
     if let obstacle {
       control.round = .deepRaces
@@ -97,10 +111,31 @@ struct FaultSearch {
     }
   }
 
-  /// The last round chooses among the runs of all faults of a load, so one shard must have them all.
-  private mutating func divideByLoads() {
-    ownLoads = ownLoads.indices.filter(options.share.takes).map { ownLoads[$0] }
-    for load in ownLoads { load.faults.share = .everything }
+  /// A step needs its faults in only one load. Those of a single request come first: their faults cost least, and no
+  /// other request hides what they do.
+  private func findPaths() {
+    var reached: Set<UInt64> = []
+    for load in loads.filter({ $0.setup.load.count == 1 }) + loads.filter({ $0.setup.load.count != 1 }) {
+      if load.setup.load.count != 1 { load.reached = reached }
+      load.run(.noFault)
+      reached.formUnion(load.reached)
+    }
+  }
+
+  /// Each load has its own part, so that shards end at the same runs.
+  private func dealOutSteps() {
+    let varied = loads.filter(\.hasVariations)
+    for load in varied { load.stepsForVariations = Self.stepsOfVariations / varied.count }
+    // A single request races only with timers.
+    let pairs = loads.filter { $0.setup.load.count > 1 }
+    let racing = pairs.isEmpty ? loads : pairs
+    for load in racing where options.deepensRaces { load.stepsForRaces = Self.stepsOfRaces / racing.count }
+  }
+
+  /// Gives each of these loads to one shard, with all its faults. The faults of the others are divided.
+  private mutating func divide(keepingWhole isWhole: (PathSearch) -> Bool) {
+    ownLoads = ownLoads.indices.filter { !isWhole(ownLoads[$0]) || options.share.takes($0) }.map { ownLoads[$0] }
+    for load in ownLoads where isWhole(load) { load.faults.share = .everything }
   }
 
   private func runDeepRounds(ofAbout runs: Int, _ control: SearchControl) {

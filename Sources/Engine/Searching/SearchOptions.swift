@@ -7,7 +7,7 @@ package struct SearchOptions: Sendable {
   package var seed: UInt64
   /// How many faults at a time: 0, 1 or 2.
   package var faults: Int
-  /// How many random schedules of faults.
+  /// How many random runs with several faults.
   package var seeds = 0
   /// Whether every interleaving is explored.
   package var isExhaustive = false
@@ -25,6 +25,8 @@ package struct SearchOptions: Sendable {
   package var onlyLoad: Load?
   /// If true, no race is tried, and the search counts as bounded.
   package var skipsRaces = false
+  /// Whether a load that has not failed gets as many races after a short fault as a fixed number of steps allows.
+  package var deepensRaces = false
   /// The faults to try first, such as those that failed before an edit.
   package var firstSites: Set<NamedFault.Site> = []
   /// Whether `EqualAttempts` and `CounterClasses` apply.
@@ -45,6 +47,8 @@ package struct SearchOptions: Sendable {
   // The tests turn these off for a reference search, to show that they lose nothing.
   var isPruning = true
   var skipsLoops = true
+  /// False leaves later requests, response times and the faults of combinations to the random round, to test that.
+  var triesAdditions = true
 
   package init(seed: UInt64, faults: Int = 1) {
     self.seed = seed

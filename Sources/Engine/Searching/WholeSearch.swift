@@ -6,7 +6,7 @@ import ProgressGraph
 package import Results
 
 /// All searches that a check was asked for, one after the other, with one tally: systematic faults, random schedules,
-/// interleavings.
+/// interleavings. The random round has a tally of its own.
 package struct WholeSearch {
   private let deployment: Deployment
   private let options: SearchOptions
@@ -16,6 +16,10 @@ package struct WholeSearch {
   package var onFindings: (@Sendable ([SearchTally.Finding]) -> Void)?
   /// As `FaultSearch.isFailing`.
   package var isFailing: ((Result) -> Bool)?
+
+  private static let leastRandomRuns = 2_000
+  /// Rounds 1 to 4 take about one run for each step of a path, and the random round a quarter of that.
+  private static let stepsPerRandomRun = 4
 
   package struct Result {
     package var tally: SearchTally
@@ -30,6 +34,8 @@ package struct WholeSearch {
     package var retriedCall: (step: StepID, attempts: Int)?
     /// What was begun.
     package var parts: [CheckPart] = []
+    /// As `FaultSearch.size`.
+    var size = 0
   }
 
   package init(_ deployment: Deployment, _ options: SearchOptions, crew: any Crew) {
@@ -50,7 +56,12 @@ package struct WholeSearch {
     }
     if options.faults > 0 { result.parts.append(.search) }
     let search = searchFaults(options, into: &result, progress)
-    if options.seeds > 0 { trySeeds(after: search, into: &result, progress) }
+    if options.seeds > 0, search.loads.contains(where: { $0.longestPath != nil }) {
+      result.parts.append(.seeds)
+      var seeds = RandomSearch(search.loads[0].setup, .seeds, options, crew: crew)
+      seeds.onFindings = onFindings
+      seeds.run(options.seeds, into: &result.tally, progress: progress)
+    }
     if options.share.hasRest { result.tally.omissions.add(.startCombination, count: groups.omitted) }
     shrink(&result.tally, progress)
     if options.isExhaustive, options.share.hasRest {
@@ -58,6 +69,21 @@ package struct WholeSearch {
       for starts in groups.all { explore(from: starts, &result, progress) }
     }
     return result
+  }
+
+  /// Makes random runs with at most one fault, and returns their failures, shrunk.
+  package func randomRound(after result: Result, _ progress: @escaping ProgressHandler) -> SearchTally {
+    randomRound(of: max(Self.leastRandomRuns, result.size / Self.stepsPerRandomRun), progress)
+  }
+
+  /// - Parameter draws: selects other runs, for tests.
+  func randomRound(of runs: Int, draws: UInt64 = 0, _ progress: @escaping ProgressHandler) -> SearchTally {
+    let usual = RunSetup(
+      deployment, load: deployment.graph.usualLoad, seed: options.seed, thinsRepeats: options.thinsRepeats)
+    var tally = usual.blankTally
+    RandomSearch(usual, .round(draws: draws), options, crew: crew).run(runs, into: &tally, progress: progress)
+    shrink(&tally, progress)
+    return tally
   }
 
   private func searchFaults(
@@ -76,6 +102,7 @@ package struct WholeSearch {
     search.run(progress: progress)
     result.tally = search.tally
     result.rounds = search.rounds
+    result.size = search.size
     result.races = search.raceReport
     result.retriedCall = search.loads.lazy.compactMap(\.retriedCall).first
     result.symmetry = search.loads.symmetry
@@ -84,31 +111,18 @@ package struct WholeSearch {
     return search
   }
 
-  /// Tries random schedules on the usual load of each group of entry points.
-  private func trySeeds(after search: FaultSearch, into result: inout Result, _ progress: @escaping ProgressHandler) {
-    for load in search.loads where load.setup.same == nil {
-      guard let length = load.longestPath else { continue }
-      if !result.parts.contains(.seeds) { result.parts.append(.seeds) }
-      guard search.ownLoads.contains(where: { $0 === load }) else { continue }
-      let offers = load.faults.selector.candidates.map { $0.offer }
-      let seeds = RandomSearch(
-        setup: load.setup, random: RandomFaults(deployment: deployment, offers: offers, length: length), crew: crew,
-        firstSeed: options.seed &+ 1, share: load.faults.share, onFindings: onFindings)
-      seeds.run(options.seeds, into: &result.tally, limit: options.stateLimit, progress: progress)
-    }
-  }
-
-  /// Faults that a failure does not need say nothing about it.
+  /// What a failure does not need says nothing about it.
   private func shrink(_ tally: inout SearchTally, _ progress: @escaping ProgressHandler) {
     let runs = tally.runs
     let status = tally.status(of: .search, after: runs, of: runs)
-    for finding in tally.found where finding.faults.count > 1 || finding.seed != options.seed {
-      guard progress(status) == .goOn else { return }
-      let shrinker = FaultShrinker(
-        deployment: deployment, seed: finding.seed, choices: finding.choices, thing: finding.thing,
-        same: finding.same, starts: finding.starts, pace: { progress(status) })
-      guard let shrunk = shrinker.shrink(finding.faults) else { continue }
-      tally.replace(finding.thing, faults: shrunk.faults, steps: shrunk.steps)
+    let pace: @Sendable () -> Pace = { progress(status) }
+    for finding in tally.found where finding.faults.count > 1 || finding.standing.isRandom {
+      guard pace() == .goOn else { return }
+      let smaller =
+        finding.standing.isRandom
+        ? WorldShrinker(deployment, options, pace: pace).shrink(finding)
+        : FaultShrinker.shrink(finding, in: deployment, pace: pace)
+      if let smaller { tally.replace(with: smaller) }
     }
   }
 

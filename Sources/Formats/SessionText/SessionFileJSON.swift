@@ -55,7 +55,7 @@ public enum SessionFileJSON {
       writer.object("run") { writer in
         RunFileJSON.write(load, to: &writer)
         writer.column("faults", faults)
-        if !choices.isEmpty { writer.field("choices", choices.text) }
+        RunFileJSON.write(choices, to: &writer)
       }
     case .fork(let point, let intervention):
       writer.object("from") { write(point, to: &$0) }
@@ -125,7 +125,7 @@ public enum SessionFileJSON {
       var run = try JSONFields(run)
       beginning = .run(
         try run.value("load").object(RunFileJSON.load), faults: try run.strings("faults"),
-        choices: try run.optional("choices").map(RunFileJSON.choices) ?? .none)
+        choices: try RunFileJSON.choices(&run))
       try run.finish()
     } else {
       beginning = .fork(try fields.value("from").object(point), try InterventionJSON.intervention(&fields))

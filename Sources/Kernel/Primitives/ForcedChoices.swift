@@ -13,14 +13,36 @@ public struct ForcedChoices: Hashable, Sendable {
     }
   }
 
+  /// How long the person at one wait takes to answer, in place of the design's `takes`.
+  public struct ResponseTime: Hashable, Sendable {
+    /// `node/step`, as a fault names it.
+    public var step: String
+    public var length: SimDuration
+
+    public init(at step: String, _ length: SimDuration) {
+      self.step = step
+      self.length = length
+    }
+
+    /// Nil unless the text is like `flow/wait=3h`.
+    public init?(_ text: String) {
+      guard let sign = text.lastIndex(of: "="), sign != text.startIndex,
+        let length = try? TypedDuration(text[sign...].dropFirst()).length, length > .zero
+      else { return nil }
+      self.init(at: String(text[..<sign]), length)
+    }
+  }
+
   /// By ordinal, each once.
   public private(set) var entries: [Entry] = []
+  /// They are no part of `text`.
+  public var responseTimes: [ResponseTime] = []
 
   public static let none = ForcedChoices()
 
   public init() {}
 
-  public var isEmpty: Bool { entries.isEmpty }
+  public var isEmpty: Bool { entries.isEmpty && responseTimes.isEmpty }
 
   public subscript(_ ordinal: Int) -> Int? {
     get { entries.first { $0.ordinal == ordinal }?.option }

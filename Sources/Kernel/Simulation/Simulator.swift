@@ -90,11 +90,16 @@ public struct Simulator<M: Machine>: Sendable {
   private(set) var timers: SeededGenerator
   private(set) var disks: SeededGenerator
   private(set) var choices: SeededGenerator
-  let forced: ForcedChoices
+  /// With those that `policy` has decided against the draw, so that they repeat the run without it.
+  public private(set) var forced: ForcedChoices
+  /// Decides a choice that is not forced, given its machine and its ordinal. Nil leaves it to the draw.
+  public var policy: (@Sendable (M, OpenChoice<M>, Int) -> Int?)?
   /// How many choices machines have left open so far.
   public private(set) var choiceCount = 0
   /// The step that last armed a timer of random length, other than a background timer.
   public private(set) var lastRandomTimer = 0
+  /// The position of the first planned action that came while work was in flight.
+  public private(set) var firstInputDuringWork = Int32.max
   /// False while the run is the same as without `PlannedFault.shortensBackoffs`.
   public private(set) var hasShortenedBackoff = false
 
@@ -371,6 +376,7 @@ extension Simulator {
       return unlessPaused(machine, content, .choose(machine, choice.token, option: Int(option)))
     case .act(let position):
       let action = planned(position)
+      if position > 0, workInFlight > 0 { firstInputDuringWork = min(firstInputDuringWork, Int32(position)) }
       guard case .invoke(let first, let operation) = action else { return action }
       let machine = cluster.instanceForWork(at: first)
       if watchesArrivals, isHeld(content, action, at: machine) { return nil }
@@ -444,7 +450,7 @@ extension Simulator {
   private mutating func opened(choice position: Int, at machine: MachineID) {
     let choice = record.choices[position]
     if choice.purpose == .work { workInFlight += 1 }
-    let option = Int32(decide(choice))
+    let option = Int32(decide(choice, at: machine))
     schedule(.choose(machine, generation: choice.generation, option: option), at: now)
   }
 
@@ -522,9 +528,12 @@ extension Simulator {
 
   /// Draws an option, or takes the one that is forced. A forced choice uses up its draw as well, so that those behind
   /// it stay as they were.
-  private mutating func decide(_ choice: OpenChoice<M>) -> Int {
+  private mutating func decide(_ choice: OpenChoice<M>, at machine: MachineID) -> Int {
     choiceCount += 1
     let drawn = choices.draw(weights: choice.weights)
+    if forced[choiceCount] == nil, let option = policy?(cluster[machine].machine, choice, choiceCount) {
+      if option != drawn { forced[choiceCount] = option }
+    }
     guard let option = forced[choiceCount], choice.options.contains(option) else { return drawn }
     return option
   }

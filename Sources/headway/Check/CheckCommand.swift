@@ -143,6 +143,7 @@ struct CheckCommand: ParsableCommand {
     if search.everyFault { options.mostActions = .max }
     options.depth = depth.chosen ?? .full
     options.notesWays = baseline.isInUse
+    options.isFinal = true
     return options
   }
 

@@ -11,7 +11,7 @@ extension Progress {
       switch part {
       case .scenarios: "scenario"
       case .search: "section"
-      case .seeds: "schedule"
+      case .seeds: "random run"
       case .replay: "saved run"
       case .interleavings: "interleavings"
       case .load, .rules, .budgets, .spans: part.rawValue

@@ -62,7 +62,11 @@ struct DiffCommand: ParsableCommand {
       isSame ? nil : Self.check(designs[$0], depth, limits[$0], line)
     }
     line.erase()
-    if let old = checks[0], let new = checks[1] { report.addFailures(from: old, to: new) }
+    if let old = checks[0], let new = checks[1] {
+      report.addFailures(from: old, to: new) { witness, failure in
+        witness.shows(failure, in: before, RunOptions(), pace: limits[0].paceOfTraces) == true
+      }
+    }
     switch output.format {
     case .text:
       let versions = designs.indices.map { DiffText.Version(designs[$0], check: checks[$0], limits: outages[$0]) }
@@ -90,6 +94,7 @@ struct DiffCommand: ParsableCommand {
     options.isTraced = false
     options.depth = depth
     options.notesWays = true
+    options.isFinal = true
     let file = Notes.oneLine(loaded.file)
     return Lab.check(loaded, options, crew: Workers(jobs: Workers.processors)) { progress in
       line.update("checking \(file): \(progress.words)")

@@ -27,6 +27,7 @@ struct LabDesign: Sendable {
     var checking = CheckOptions(run: options, rules: RuleArguments.ofProject, faults: faults)
     // The lab runs a failure again when it is opened.
     checking.isTraced = false
+    checking.isFinal = true
     checking.depth = DepthOption.ofProject ?? .full
     checking.firstSites = Set(suspects.compactMap(\.site))
     var report = Lab.check(

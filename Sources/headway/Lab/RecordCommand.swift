@@ -154,7 +154,8 @@ struct RecordCommand: ParsableCommand {
     state.recall(request.view?.screen ?? [])
     if let view { state.switchView(to: view) }
     if check {
-      let options = CheckOptions(run: request.options, rules: RuleArguments.ofProject)
+      var options = CheckOptions(run: request.options, rules: RuleArguments.ofProject)
+      options.isFinal = true
       var report = Lab.check(request.loaded, options, crew: SideWork.crew) { _ in
         Interruption.signal == nil ? .goOn : .stop
       }

@@ -107,7 +107,7 @@ struct RunCommand: ParsableCommand {
         as: "--fault")
       {
       case .plan(var plan):
-        plan = try plan.sharing(subject.sharing.same, startingAt: subject.sharing.start, in: graph)
+        plan = try plan.applying(subject.sharing, in: graph)
         if !changes.asked.isEmpty { plan.dropDeclarations() }
         var report = try graphReport(of: plan, on: loaded, saving)
         if output.format == .text, let run = report.scenarios.first {

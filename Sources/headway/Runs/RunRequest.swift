@@ -37,7 +37,7 @@ struct RunRequest {
       if let changes { loaded = try changes.applied(to: loaded) }
       var request = Lab.plan(loaded, scenario: scenario, load: load, faults: faults, choices: choices, as: "--fault")
       if case .plan(let plan) = request, let graph = loaded.graph, let sharing {
-        request = .plan(try plan.sharing(sharing.same, startingAt: sharing.start, in: graph))
+        request = .plan(try plan.applying(sharing, in: graph))
       }
       try self.init(loaded, request, scenario: scenario, options, colour)
     }

@@ -4,7 +4,8 @@ import Primitives
 import ProgressGraph
 import Text
 
-/// The `--same` and `--start` options: the fields that have one value in all requests of a run, and where they enter.
+/// The `--same`, `--start` and `--takes` options: the fields that have one value in all requests of a run, where they
+/// enter, and when a person answers them.
 struct SharingOption: ParsableArguments {
   @Option(help: ArgumentHelp("Let the requests share this field, and no other. Repeatable.", valueName: "field"))
   var same: [String] = []
@@ -12,10 +13,47 @@ struct SharingOption: ParsableArguments {
   @Option(help: ArgumentHelp("Send the requests to this entry point. Repeatable.", valueName: "entry"))
   var start: [String] = []
 
-  var isEmpty: Bool { same.isEmpty && start.isEmpty }
+  @Option(
+    help: ArgumentHelp("Let the person at this wait answer after this time. Repeatable.", valueName: "step=3h"),
+    transform: ForcedChoices.ResponseTime.argument)
+  var takes: [ForcedChoices.ResponseTime] = []
+
+  var isEmpty: Bool { same.isEmpty && start.isEmpty && takes.isEmpty }
+}
+
+extension ForcedChoices.ResponseTime {
+  @Sendable fileprivate static func argument(_ text: String) throws -> Self {
+    guard let time = Self(text) else {
+      throw ValidationError("`\(text)` is not a step and a time above zero, such as `flow/wait=3h`.")
+    }
+    return time
+  }
 }
 
 extension RunPlan {
+  func applying(_ option: SharingOption, in graph: Graph) throws(CommandFailure) -> RunPlan {
+    var plan = try sharing(option.same, startingAt: option.start, in: graph)
+    for time in option.takes { try plan.answer(after: time, in: graph) }
+    return plan
+  }
+
+  /// The step can be named without its node, if no other wait for a person has that name.
+  private mutating func answer(after time: ForcedChoices.ResponseTime, in graph: Graph) throws(CommandFailure) {
+    let texts = FaultText(graph: graph)
+    let waits = graph.stepIDs.filter { graph[$0].verb.waitsForOutside }
+    let named = waits.filter { texts.stepName($0) == time.step }
+    let path = named.count == 1 ? texts.path(of: named[0]) : time.step
+    try require([path], among: waits.map(texts.path), "wait for a person at")
+    if let limit = waits.first(where: { texts.path(of: $0) == path }).flatMap(graph.timeLimit), time.length >= limit {
+      throw CommandFailure(
+        message: "--takes must be below \(limit.written), the time limit of `\(path)`; --choose selects a late answer",
+        status: 64)
+    }
+    choices.responseTimes.removeAll { $0.step == path }
+    choices.responseTimes.append(.init(at: path, time.length))
+    dropDeclarations()
+  }
+
   /// This run plan with the options `--same` and `--start`.
   func sharing(_ fields: [String], startingAt entries: [String], in graph: Graph) throws(CommandFailure) -> RunPlan {
     var plan = try sharing(fields, in: graph).starting(at: entries, in: graph)

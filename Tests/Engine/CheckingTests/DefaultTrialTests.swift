@@ -148,8 +148,20 @@ import Tracing
     #expect(warning?.message.hasSuffix("although that run breaks no expectation") == true)
   }
 
+  @Test(arguments: ["", "concurrency: 1, ", "serial: id, "])
+  func `a race that only the default of concurrency prevents is a warning with its run`(_ keys: String) throws {
+    let report = try check(
+      """
+      nodes:
+        web: {kind: client, do: [{call: shop}]}
+        shop: {\(keys)do: [{read: gift, row: id, found: [{stop: given}]}, {write: gift, row: id}]}
+      """)
+    #expect(report.search?.violations.isEmpty == true)
+    #expect(report.harmfulDefaults?.map { $0.run != nil } == (keys.isEmpty ? [true] : []))
+  }
+
   @Test func `the relay of an outbox stays an assumption`() throws {
-    let text = try fixture(Self.publisher).replacing("{send: mails}", with: "{tx: [{write: order}, {send: mails}]}")
+    let text = try fixture(Self.publisher).replacing("{send: mails}", with: "{tx: [{send: mails}], dedup: true}")
     #expect(try check(text).allAssumptions == ["the outbox relay of `shop` waits for the broker to confirm a send"])
   }
 

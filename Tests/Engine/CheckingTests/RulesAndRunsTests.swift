@@ -76,9 +76,9 @@ import Testing
   }
 
   @Test func `a combination of branches that got no faults keeps the error`() throws {
-    let branches = (1...2).map { "{choose: {a\($0): [{compute: 1ms}], b\($0): [{compute: 2ms}]}}, " }.joined()
+    let branches = (1...8).map { "{choose: {a\($0): [{compute: 1ms}], b\($0): [{compute: 2ms}]}}, " }.joined()
     let report = check(Self.harmless.replacing("{send: done}", with: branches + "{send: done}"))
-    #expect(report.search?.omissions[.combinationWithoutFaults] == 1)
+    #expect(report.search?.omissions[.combinationWithoutFaults] ?? 0 > 0)
     #expect(try finding("HW201", in: report).severity == .error)
   }
 

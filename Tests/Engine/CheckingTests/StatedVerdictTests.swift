@@ -19,7 +19,7 @@ import Testing
     }
   }
 
-  @Test(arguments: files(in: "values", "spelling", "reported"))
+  @Test(arguments: files(in: "values", "spelling", "reported", "sampled"))
   func `a design gets the verdict that it states`(file: String) throws { compare(try text(of: file)) }
 
   @Test(arguments: files(in: "known"))
@@ -99,9 +99,12 @@ import Testing
   }
 
   private func check(_ text: String) -> GraphReport {
-    let (loaded, options) = (Lab.load(Array(text.utf8), file: "design.yaml"), CheckOptions(rules: RuleOptions()))
+    let loaded = Lab.load(Array(text.utf8), file: "design.yaml")
+    var options = CheckOptions(rules: RuleOptions())
+    options.isFinal = true
     var report = Lab.check(loaded, options)
     report.compareReadings(of: loaded, options)
+    if report.verdict(failOn: .error) == .pass { report.tryDefaults(of: loaded, options) }
     return report
   }
 

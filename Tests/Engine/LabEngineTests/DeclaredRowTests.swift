@@ -381,16 +381,4 @@ import Tracing
     #expect(report.search?.violations.map(\.subject) == ["stock=-1"])
     #expect(report.expectations.first { $0.name == "ends stock" }?.holds == false)
   }
-
-  @Test(arguments: ["", "concurrency: 1, ", "serial: id, "])
-  func `a race that only the default of concurrency prevents is noted`(_ keys: String) throws {
-    let text = """
-      nodes:
-        web: {kind: client, do: [{call: shop}]}
-        shop: {\(keys)do: [{read: gift, row: id, found: [{stop: given}]}, {write: gift, row: id}]}
-      """
-    let report = Lab.check(Lab.load(Array(text.utf8), file: "design.yaml"), CheckOptions(rules: .init()))
-    #expect(report.search?.violations.isEmpty == true)
-    #expect(report.diagnostics.filter { $0.severity == .note }.map(\.code) == (keys.isEmpty ? ["HW212"] : []))
-  }
 }

@@ -168,7 +168,7 @@ import Testing
     #expect(declared.verdict(failOn: .error) == .inconclusive, "no fault was tried")
   }
 
-  /// What the file puts off by a wait it puts off once: a circle that waits a day each time round goes on for ever.
+  /// What the file puts off by a wait it puts off only so often: a circle that waits a day each time round is stuck.
   @Test func `the horizon ends a circle of events that waits`() throws {
     let circle = """
       horizon: 10d
@@ -178,7 +178,7 @@ import Testing
         relay: {trigger: ticks, work: durable, do: [{wait: 1d}, {publish: ticks}]}
       """
     let run = try run(circle, patience: 50_000)
-    #expect(run.rest == .limit && run.simulator.now <= .start + .seconds(11 * 86_400 + 60))
+    #expect(run.rest == .limit && run.simulator.now <= .start + .seconds((11 + 16) * 86_400 + 60))
     #expect(run.judgement.outcome.contains(.stuck))
     let straight = circle.replacing("horizon: 10d", with: "horizon: 1h").replacing(", {publish: ticks}]", with: "]")
     #expect(try self.run(straight).judgement.outcome == [], "a wait that ends is no end of the run")

@@ -28,7 +28,7 @@ import Testing
     var calm = Trail(Execution(deployment, load: load, faults: [], seed: seed), FaultMenu(deployment))
     var sites = calm.begin()
     while calm.run.simulator.steps < 100, let found = calm.advance(pace: { .goOn }) { sites += found }
-    var faults = RandomFaults(deployment: deployment, offers: sites.map(\.offer), length: .seconds(1)).faults(seed)
+    var faults = RandomFaults(sites, FaultMenu(deployment), deadlines: []) { _ in 1_000 }.several(Draws(seed: seed))
     if seed % 5 == 0 {
       faults.append(
         Fault(kind: .slow(NodeID(0), by: .seconds(1), for: .seconds(9)), point: .at(.start), nth: 1, text: ""))

@@ -82,12 +82,13 @@ struct OmissionTests {
     #expect(try search(text) { $0.mostSteps = 1 }.tally.omissions[.unsearchedPath] == 2)
   }
 
-  @Test(arguments: [(1, 0), (2, 1), (4, 11)])
-  func `combinations of branches that no path takes run without faults`(decisions: Int, untried: Int) throws {
+  @Test(arguments: [(1, true), (2, true), (4, true), (8, false)])
+  func `combinations of branches get faults as long as they are few`(decisions: Int, isWhole: Bool) throws {
     let steps = (1...decisions).map { "{choose: {a\($0): [{write: a\($0)}], b\($0): [{write: b\($0)}]}}" }
     let text = Self.calls.replacing("{effect: charge}", with: steps.joined(separator: ", "))
     let omissions = try search(text).tally.omissions
-    #expect(omissions[.combinationWithoutFaults] == untried && omissions[.branchCombination] == 0)
+    #expect((omissions[.combinationWithoutFaults] == 0) == isWhole)
+    #expect(omissions[.branchCombination] == 0 || !isWhole)
   }
 
   @Test func `combinations of branches beyond the bound are counted`() throws {

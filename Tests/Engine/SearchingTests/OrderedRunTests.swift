@@ -79,7 +79,7 @@ struct OrderedRunTests {
     let work = Atomic(0)
     let base = SearchTally.Run(run, faults: faults, ranks: [], seed: 1, choices: .none, way: 0)
     let crew: any Crew = reusesRuns ? Backwards() : OneByOne()
-    let result = search.explore(base, within: faults.isEmpty ? .withoutFault : .withFault, crew: crew) { _ in
+    let result = search.explore(base, within: faults.isEmpty ? .withoutFault : .withFault(), crew: crew) { _ in
       work.add(1, ordering: .relaxed)
       return .goOn
     }

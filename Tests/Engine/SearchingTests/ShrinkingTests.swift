@@ -49,23 +49,6 @@ import Testing
     }
   }
 
-  @Test func `the same seeds give the same schedules, other seeds others`() throws {
-    let graph = try #require(try Files.load("naive-checkout.yaml").graph)
-    let deployment = Deployment(graph, logs: .ideal)
-    var search = FaultSearch(deployment, SearchOptions(seed: 1, faults: 0))
-    search.run()
-    let random = RandomFaults(
-      deployment: deployment, offers: search.selector.candidates.map(\.offer), length: search.longestPath ?? .zero)
-    let schedules = (1...200 as ClosedRange<UInt64>).map { random.faults($0).map(\.text) }
-    #expect(schedules == (1...200 as ClosedRange<UInt64>).map { random.faults($0).map(\.text) })
-    #expect(Set(schedules).count > 150)
-    #expect(Set(schedules.map(\.count)).isSuperset(of: [1, 2, 3, 4]))
-    // Sometimes a kind of fault is impossible for a whole schedule, and sometimes one strikes between two points.
-    let kinds = schedules.map { Set($0.map { $0.split(separator: ":").first.map(String.init) ?? "" }) }
-    #expect(kinds.contains { $0.count == 1 } && kinds.contains { $0.count > 2 })
-    #expect(schedules.joined().contains { $0.hasPrefix("{crash") && $0.contains(" at: ") })
-  }
-
   @Test func `faults become earlier and shorter`() throws {
     let graph = try #require(try Files.load("naive-checkout.yaml").graph)
     let deployment = Deployment(graph, logs: .ideal)
@@ -79,7 +62,7 @@ import Testing
     ]
     let charge = try #require(graph.names.firstIndex(of: "charge"))
     let shrinker = FaultShrinker(
-      deployment: deployment, seed: 1, thing: .anomaly(.dup, .effect(NameID(charge))))
+      deployment: deployment, seed: 1, thing: .anomaly(.dup, .effect(NameID(charge))), load: graph.usualLoad)
     let shrunk = try #require(shrinker.shrink(faults))
     #expect(shrunk.faults.map(\.text) == ["{crash: pay, after: work, restart: 1s}"])
     #expect(shrinker.shrink([faults[0]]) == nil, "what does not show it is not shrunk")

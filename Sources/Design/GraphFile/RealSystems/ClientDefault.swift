@@ -64,6 +64,11 @@ extension ClientDefault {
   static let celeryPool = ClientDefault(
     .concurrency, "2", "a Celery worker has a process for each CPU", see: "`worker_concurrency`")
 
+  /// For a node that names no engine with a default of its own.
+  package static let severalAtOnce = ClientDefault(
+    .concurrency, "2", "most servers and workers take several requests at once", see: "the number of threads or workers"
+  )
+
   static func uncommittedReads(see setting: String) -> ClientDefault {
     ClientDefault(.isolation, "read_uncommitted", "the consumer also gets aborted records", see: "`\(setting)`")
   }

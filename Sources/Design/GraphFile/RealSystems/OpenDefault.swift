@@ -18,6 +18,8 @@ package struct OpenDefault: Equatable, Sendable {
   package let sites: [Site]
 
   package var key: ClientDefault.Key { sites[0].real.key }
+  /// True if no named product or engine has it.
+  package var isOfModel: Bool { sites[0].real == .severalAtOnce }
   package var channels: [ChannelID] { sites.compactMap(\.channel).withoutRepeats }
 }
 
@@ -26,7 +28,13 @@ extension Decoded {
   package var openDefaults: [OpenDefault] {
     guard let graph else { return [] }
     let namesSystems = graph.channels.contains { $0.product != nil } || graph.nodes.contains { $0.engine != nil }
-    return namesSystems ? OpenDefaultFinder(graph, sources).all : []
+    return namesSystems || graph.hasRows ? OpenDefaultFinder(graph, sources).all : []
+  }
+
+  /// The steps `tx` that leave `dedup` open, and so count as an inbox.
+  package var openTransactions: [StepID] {
+    guard let graph, !graph.isOnPlatform else { return [] }
+    return graph.stepIDs.filter { graph[$0].verb.isTransaction && sources.steps[$0.index]["dedup"] == nil }
   }
 
   /// The sends of clients that leave `await` open. They get no trial: no design can save a request that never reaches
@@ -47,10 +55,17 @@ private struct OpenDefaultFinder {
   private var sends: [NodeID: [StepID]] = [:]
   /// The channels to which a stream job writes in transactions. For look-up only.
   private var transactional: Set<ChannelID> = []
+  /// The handlers that read or write a row, themselves or through calls. For look-up only.
+  private var usingRows: Set<HandlerID> = []
 
   init(_ graph: Graph, _ sources: SourceMap) {
     self.graph = graph
     self.sources = sources
+    let calls = Dictionary(grouping: graph.steps, by: \.verb.callee)
+    var found = graph.steps.filter { $0.row != nil }.map(\.handler)
+    while let handler = found.popLast() {
+      if usingRows.insert(handler).inserted { found += (calls[handler] ?? []).map(\.handler) }
+    }
     for step in graph.stepIDs {
       guard let channel = graph[step].verb.output else { continue }
       let node = graph[graph[step].handler].node
@@ -63,7 +78,10 @@ private struct OpenDefaultFinder {
     // Clients and externals stand for the outside, whose code is not the user's.
     graph.nodeIDs.filter { ![.client, .external].contains(graph[$0].kind) }.flatMap { node -> [OpenDefault] in
       // The sends of a template are guesses, and it says how its workflows are started.
-      let sites = readerSites(of: node) + (graph.isOnPlatform ? [] : sendSites(of: node) + engineSites(of: node))
+      var sites = readerSites(of: node) + (graph.isOnPlatform ? [] : sendSites(of: node) + engineSites(of: node))
+      if !sites.contains(where: { $0.real.key == .concurrency }), keepsWorkApartByDefault(node) {
+        sites.append(Site(real: .severalAtOnce))
+      }
       return sites.grouped(by: \.real.key).map { OpenDefault(node: node, sites: $0) }
     }
   }
@@ -73,6 +91,15 @@ private struct OpenDefaultFinder {
       let sites = sendSites(of: node)
       return sites.isEmpty ? nil : OpenDefault(node: node, sites: sites)
     }
+  }
+
+  /// True if the node takes one piece of work at a time only because the file says nothing, and that work uses rows.
+  private func keepsWorkApartByDefault(_ id: NodeID) -> Bool {
+    let node = graph[id]
+    guard !graph.isOnPlatform, node.kind != .stream, node.work != .durable, !node.statesConcurrency,
+      node.concurrency == 1
+    else { return false }
+    return node.handlers.contains(where: usingRows.contains)
   }
 
   private func defaults(of channel: ChannelID) -> [ClientDefault] {

@@ -27,6 +27,7 @@ final class DefaultTrial: Sendable {
   }
 
   private static let slowWorkCode = "HW106"
+  private static let deepRunsOfModelDefaults = 2_000
 
   private let loaded: LoadedGraph
   private let original: GraphReport
@@ -39,6 +40,7 @@ final class DefaultTrial: Sendable {
     var options = checked
     options.isTraced = false
     options.notesWays = false
+    options.isFinal = false
     // No command repeats an interleaving.
     options.isExhaustive = false
     self.loaded = loaded
@@ -61,7 +63,7 @@ final class DefaultTrial: Sendable {
       if self.failedScenario(in: report) != nil { hasFailed.store(true, ordering: .relaxed) }
     }
     // On one thread, so that the first failure is the same for any number of jobs.
-    let report = Lab.check(edited, options, onFindings: observer) { progress in
+    let report = Lab.check(edited, options(for: defaults), onFindings: observer) { progress in
       // A failure by poison is easily dismissed, so the other short faults still get their turn.
       let isPastShortFaults = progress.round.map { $0 > .shortFaults } ?? true
       let isDecided = hasFailed.load(ordering: .relaxed) || isPastShortFaults && hasViolation.load(ordering: .relaxed)
@@ -74,6 +76,19 @@ final class DefaultTrial: Sendable {
     if let failure = quietLoss(in: report) { return .fails(failure) }
     guard !report.isOpen else { return .unfinished }
     return brokenRule(in: report).map(Outcome.fails) ?? .passes
+  }
+
+  /// Most designs with rows leave some `concurrency` open, so its trial must not double the time of their check.
+  private func options(for defaults: [OpenDefault]) -> CheckOptions {
+    guard defaults.allSatisfy(\.isOfModel) else { return options }
+    var narrow = options
+    narrow.onlyNodes = defaults.map(\.node)
+    narrow.faults = 1
+    narrow.seeds = 0
+    narrow.depth = .faults
+    narrow.optionalRuns = Self.deepRunsOfModelDefaults
+    narrow.studiesOutages = false
+    return narrow
   }
 
   /// A run for HW106, since the search has too few requests to fill a poll.

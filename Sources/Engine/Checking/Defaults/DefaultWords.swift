@@ -18,6 +18,11 @@ struct DefaultWords {
     }
   }
 
+  func assumption(aboutInboxes transactions: [StepID]) -> String {
+    let nodes = list(transactions.map { graph[graph[graph[$0].handler].node].name }.withoutRepeats)
+    return "the `tx` of \(nodes) is an inbox, which skips a repeated request (`dedup`)"
+  }
+
   /// - Parameter harm: what goes wrong with them, as a clause.
   func message(_ defaults: [OpenDefault], harm: String) -> String {
     let conditions = defaults.flatMap { assumptions([$0]) }.joined(separator: ", or ")

@@ -37,9 +37,6 @@ extension GraphReport {
       return harm
     }
     add(harmful.map { words.finding(about: $0.defaults, harm: $0.failure.harm) }, to: loaded, rules)
-    // The note of `noteHiddenRaces` would say the same without a run.
-    let threaded = reported.filter { $0.key == .concurrency }.map { graph[$0.node].name }
-    diagnostics.removeAll { $0.code == "HW212" && threaded.contains($0.subject) }
     if !unfinished.isEmpty { note(unfinished: unfinished, words, in: loaded) }
   }
 
@@ -96,7 +93,8 @@ extension DefaultWords {
       graph[defaults[0].node].name, message(defaults, harm: harm), at: defaults[0].place,
       names: (defaults.map(\.key.rawValue) + places).withoutRepeats,
       related: others.map { .init($0.place, "`\($0.key.rawValue)` is open too") }, code: RuleBook.clientDefaultCode,
-      grade: .warning, fix: hint(defaults))
+      grade: .warning, fix: hint(defaults)
+    ).reported(since: defaults.contains(where: \.isOfModel) ? "0.7.0" : nil)
   }
 }
 

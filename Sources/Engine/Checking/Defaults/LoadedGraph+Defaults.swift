@@ -28,6 +28,14 @@ extension LoadedGraph {
 
   var clientAssumptions: [String] { graph.map { DefaultWords(graph: $0).assumptions(decoded.openClientSends) } ?? [] }
 
+  /// Names the transactions in which nothing but the default of `dedup` prevents a repeat.
+  var inboxAssumptions: [String] {
+    guard let graph, case let open = decoded.openTransactions, !open.isEmpty else { return [] }
+    let protections = Protections(GraphIndex(graph))
+    let inboxes = open.filter { graph.steps(in: $0).contains { protections[$0] == .inbox } }
+    return inboxes.isEmpty ? [] : [DefaultWords(graph: graph).assumption(aboutInboxes: inboxes)]
+  }
+
   /// Keeps the text, so that what a trial finds points into the user's file.
   func running(with defaults: [OpenDefault]) -> LoadedGraph? {
     var edited = decoded

@@ -10,7 +10,7 @@ extension Graph {
   var assumptions: [String] {
     let ofKeys = [uniqueAssumption, ownerAssumption, keyAssumption, secondStartAssumption]
     let others = [
-      answerAssumption, responseTimeAssumption, isolationAssumption, freshReadAssumption, delayAssumption,
+      answerAssumption, isolationAssumption, freshReadAssumption, delayAssumption,
       relayAssumption, markerAssumption, turnAssumption, updateAssumption, promptnessAssumption,
     ]
     return (ofKeys + others).compactMap(\.self) + senderAssumptions + assumptionsAboutNodes
@@ -29,16 +29,6 @@ extension Graph {
   private var answerAssumption: String? {
     let waits = stepIDs.filter { self[$0].verb.waitsForOutside && timeLimit(ofWait: $0) == nil }
     return waits.isEmpty ? nil : "somebody answers at \(list(waits.map(FaultText(graph: self).path)))"
-  }
-
-  /// A search tries one time for an answer, and that matters where the wait races with a deadline or another branch.
-  private var responseTimeAssumption: String? {
-    let waits = stepIDs.filter { step in
-      guard case .wait(let wait) = self[step].verb, wait.isFromOutside, wait.takes == nil else { return false }
-      return nesting(of: step).contains { self[$0].within != nil || self[$0].verb.forks }
-    }
-    guard !waits.isEmpty else { return nil }
-    return "no answer at \(list(waits.map(FaultText(graph: self).path))) comes at the last moment (`takes`)"
   }
 
   /// Only `by` makes each turn need its own signal.

@@ -22,6 +22,7 @@ package struct DesignProfile: Equatable, Sendable {
     times = RequestTimes(measuring: graph, options.run, pace: pace)
     var options = options
     options.isTraced = false
+    options.isFinal = true
     var report = Lab.check(loaded, options, regressions: regressions, crew: crew) { _ in pace() }
     report.measureLimits(of: loaded, options.run, pace: pace)
     self.report = report

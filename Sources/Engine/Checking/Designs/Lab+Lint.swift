@@ -29,19 +29,6 @@ extension Lab {
     report.findings += findings.sorted(by: { $0.stands(before: $1) })
   }
 
-  /// A note, so that no exit code changes: the design is right if its nodes really do one thing at a time.
-  static func noteHiddenRaces(in loaded: LoadedGraph, _ options: RuleOptions, _ report: inout GraphReport) {
-    guard let graph = loaded.graph, !graph.isOnPlatform else { return }
-    for race in RuleBook.racesHiddenByDefault(in: graph, options) {
-      report.diagnostics.append(
-        Diagnostic(
-          code: race.code, severity: .note, subject: race.subject, names: race.names,
-          message: "this holds only because `concurrency` is left at 1: with more, \(race.message)",
-          hint: "state the real `concurrency` of `\(race.subject)`, even if it is 1",
-          span: SourceSpan(loaded.decoded.sources.span(of: race.place), in: loaded.decoded.source)))
-    }
-  }
-
   /// Steps under `scan` and `is` are off the main path, so by default a check does not notice that one is skipped.
   static func noteOptionalEffects(in loaded: LoadedGraph, _ report: inout GraphReport) {
     guard let graph = loaded.graph, !graph.rows.isEmpty else { return }

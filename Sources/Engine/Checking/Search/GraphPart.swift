@@ -54,6 +54,14 @@ struct SearchSlice: Equatable, Codable, Sendable {
   var unlisted: [FoundRun<UnlistedReport>]?
   /// Only in the slice of the program that has the rest, and only if its search was not cut short.
   var outages: StudiedOutages?
+  /// Nil if this program has seen that the check does not pass.
+  var random: RandomSlice?
+}
+
+/// What a program tried of the random round.
+struct RandomSlice: Equatable, Codable, Sendable {
+  let runs: Int
+  let found: [FoundViolation]
 }
 
 /// An `OutageStudy`, by names.

@@ -73,7 +73,8 @@ extension WayWitness {
   fileprivate var round: SearchRound {
     let holds = run.faults.count(where: \.isHold)
     if way.needsFault { return holds == 0 ? .longFaults : .racesAfterFaults }
-    return holds == 0 ? .noFault : holds == 1 ? .simpleRaces : .deepRaces
+    if holds == 0 { return run.hasLaterRequest ? .simpleRaces : .noFault }
+    return holds == 1 || holds == 2 && run.faults.count(where: \.isLateRequest) == 1 ? .simpleRaces : .deepRaces
   }
 }
 

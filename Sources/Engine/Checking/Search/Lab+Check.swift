@@ -26,6 +26,9 @@ public struct CheckOptions: Equatable, Sendable {
   /// representatives are tried (`FaultClasses`).
   public var mostActions = 50_000_000
   public var depth = SearchDepth.full
+  /// True for a verdict that somebody reads. A search that would pass then goes on with more races after a fault, and
+  /// with the random round. The trials of edits, tolerances and defaults are too many for that.
+  public var isFinal = false
   /// As `SearchOptions.optionalRuns`; nil for its default.
   package var optionalRuns: Int?
   /// Whether violations have their `ways` and the report its `digest`, which baselines and `diff` compare.
@@ -34,6 +37,8 @@ public struct CheckOptions: Equatable, Sendable {
   package var listsEndings = true
   /// If set, the search injects only faults at these sites.
   package var onlySites: Set<NamedFault.Site>?
+  /// As `SearchOptions.onlyNodes`.
+  var onlyNodes: [NodeID]?
   /// As `SearchOptions.skipsRaces`.
   package var skipsRaces = false
   /// Whether the search is followed by an `OutageStudy`.
@@ -67,12 +72,14 @@ public struct CheckOptions: Equatable, Sendable {
     search.seeds = seeds
     search.isExhaustive = isExhaustive
     search.depth = depth
+    search.deepensRaces = isFinal
     search.optionalRuns = optionalRuns ?? search.optionalRuns
     search.stateLimit = stateLimit
     search.mostActions = mostActions
     search.thinsRepeats = mostActions != .max
     search.firstSites = firstSites
     search.onlySites = onlySites
+    search.onlyNodes = onlyNodes
     search.skipsRaces = skipsRaces
     search.notesHarms = notesHarms
     return search
@@ -151,6 +158,7 @@ extension Lab {
       let result = search.run(progress)
       part.search = summary.slice(of: result)
       searched = result.tally.reached
+      part.search = part.search.map { summary.addingRandomRound(of: search, after: result, to: $0, progress) }
     }
     if share.hasRest, var slice = part.search {
       summary.addOutages(to: &slice, progress: progress)
@@ -196,7 +204,7 @@ extension Lab {
       report.search?.depth = options.depth
       report.search?.rounds.leave(.noFault, because: .limit)
     }
-    report.assumptions = graph.assumptions + loaded.clientAssumptions
+    report.assumptions = graph.assumptions + loaded.clientAssumptions + loaded.inboxAssumptions
     report.untriedDefaults = loaded.untriedDefaults
     let isJudged = report.search?.isComplete ?? !report.scenarios.isEmpty
     if isJudged, isAll {
@@ -207,8 +215,7 @@ extension Lab {
     if isAll { judgeExpectations(parts, deployment, of: loaded, into: &report) }
     if isAll { acceptFindings(shownBy: slices.flatMap(\.risks), about: deployment.graph, in: &report) }
     if isAll { FindingRefutation.apply(to: &report, about: deployment.graph, options.rules) }
-    if isAll, let rules = options.rules, report.search?.violations.isEmpty == true {
-      noteHiddenRaces(in: loaded, rules, &report)
+    if isAll, options.rules != nil, report.search?.violations.isEmpty == true {
       noteOptionalEffects(in: loaded, &report)
     }
     let replay = SectionSearch(loaded, deployment, options).map { SectionReplay($0, slices) }

@@ -21,10 +21,15 @@ extension SearchSummary {
       return isStopped ? .stop : .goOn
     }
     slice.outages = StudiedOutages(limits: study.limits, gaps: study.gaps, found: found(in: study.tally, joinedBy: nil))
-    guard isStopped else { return }
-    slice.isComplete = false
-    slice.rounds.leave(.longFaults, because: .limit)
-    slice.omissions.add(.bound)
+    if isStopped { slice.noteStopAfterRounds() }
+  }
+}
+
+extension SearchSlice {
+  mutating func noteStopAfterRounds() {
+    isComplete = false
+    rounds.leave(.longFaults, because: .limit)
+    omissions.add(.bound)
   }
 }
 
@@ -40,15 +45,21 @@ extension GraphPart {
   }
 }
 
-extension StudiedOutages {
+extension [FoundViolation] {
   /// Those that the search has missed. For the others, it has the mildest run and the ways that a baseline lists.
   func violations(besides searched: [ViolationReport]) -> [ViolationReport] {
-    SearchSummary.best(of: found).filter { violation in
+    SearchSummary.best(of: self).filter { violation in
       !searched.contains { known in
         let isTwin = known.code == violation.code && known.alike.contains(violation.subject)
         return violation.isSameFailure(as: known) || isTwin && !violation.breaksRidesOut
       }
-    }.map { violation in
+    }
+  }
+}
+
+extension StudiedOutages {
+  func violations(besides searched: [ViolationReport]) -> [ViolationReport] {
+    found.violations(besides: searched).map { violation in
       var marked = violation
       marked.needsOutageStudy = true
       return marked

@@ -22,12 +22,11 @@ extension SearchSummary {
     guard options.notesWays else { return [] }
     return tally.ways(of: things, in: graph).flatMap { found -> [FoundRun<WayWitness>] in
       let finding = found.finding
-      var run = RunSpecification(
-        finding.faults, choices: finding.choices, same: finding.same, starts: finding.starts, in: graph)
-      run.load = finding.load
+      let run = finding.run(in: graph)
       let load = load(of: finding) + found.branches.sorted().map { FailureWay.branchPrefix + $0 }
       let variant = finding.mechanism(in: graph).variantName(areSymmetric ? nil : finding.ending(in: graph))
-      var way = FailureWay(found.kind, cause: run.faults.cause, variant: variant, places: load)
+      let cause = found.kind == .race ? .race : run.faults.cause
+      var way = FailureWay(found.kind, cause: cause, variant: variant, places: load)
       if way.needsFault { way.places = areSymmetric ? [] : found.targets.map(graph.owner).withoutRepeats.sorted() }
       if way.needsFault, areSymmetric { way.kind = .anyFault }
       let key = "\(way.kind.rawValue) \(way.places) \(variant) \(load)"

@@ -109,6 +109,10 @@ struct SearchSummary {
     summary.outageGaps = outages?.gaps
     var best = Self.best(of: slices.flatMap(\.found))
     best += outages?.violations(besides: best) ?? []
+    if let random = slices.randomRound {
+      summary.randomRuns = random.runs
+      best += random.found.violations(besides: best.filter { $0.isEvidence != true })
+    }
     summary.excused = FoundRun.mildest(of: slices.flatMap(\.excused))
     summary.harms = slices.flatMap(\.harms)
     summary.incidents = FoundRun.mildest(of: slices.flatMap(\.incidents))
@@ -171,8 +175,9 @@ struct SearchSummary {
     report.same = finding.same?.map { graph[$0] }
     if !finding.starts.isEmpty { report.starts = graph.names(ofStarts: finding.starts) }
     report.path = finding.path
-    if finding.path == nil, finding.seed != options.run.seed { report.seed = finding.seed }
+    if finding.path == nil, finding.seed != options.run.seed || finding.standing.isRandom { report.seed = finding.seed }
     report.choices = finding.choices
+    if finding.standing.isRandom { report.isRandom = true }
     return report
   }
 

@@ -30,6 +30,7 @@ package struct ToleranceTrial {
     if entries.allSatisfy(\.violation.needsOnlyUsualSearch) {
       options.faults = min(checked.faults, 1)
       options.seeds = 0
+      options.isFinal = false
       options.isExhaustive = false
     }
     options.isTraced = false
@@ -56,7 +57,7 @@ package struct ToleranceTrial {
 }
 
 extension ViolationReport {
-  fileprivate var needsOnlyUsualSearch: Bool { faults.withoutHolds.count <= 1 && seed == nil && path == nil }
+  fileprivate var needsOnlyUsualSearch: Bool { faults.withoutHolds.count <= 1 && isRandom == nil && path == nil }
 
   /// Adds the conditions of other variants of its failure, since an entry cannot tell them apart.
   package func covering(_ variants: [ViolationReport]) -> ViolationReport {

@@ -1,5 +1,5 @@
 import MachineContract
-import Primitives
+public import Primitives
 import ProgressGraph
 
 /// What the design leaves open, announced for the driver to decide: branches, and whether an attempt fails at once.
@@ -33,6 +33,13 @@ extension NodeMachine {
   }
 
   // MARK: Branches
+
+  /// The `choose` or the wait for a person that has left this choice open; nil for a random failure.
+  public func decision(leftOpenAs token: NodeTimer) -> StepID? {
+    guard case .unit(let serial) = token, let unit = units.handle(of: serial), units[unit].phase == .choosing
+    else { return nil }
+    return currentStep(of: unit)
+  }
 
   func choose(_ step: StepID, _ unit: UnitHandle, into out: inout LabOutbox) {
     let decision = self[programOf: unit].decision(of: step)

@@ -1,6 +1,6 @@
 import LogContract
 import MachineContract
-import Primitives
+public import Primitives
 import ProgressGraph
 
 /// Waiting: for a timer, a signal or a reply.
@@ -38,7 +38,7 @@ extension NodeMachine {
       return endWait(unit, with: signal, into: &out)
     }
     if wait.isFromOutside, !knowsResponse(at: step, unit, into: &out) { return }
-    guard let limit = timelyAnswer(to: unit) == nil ? wait.limit : graph.responseTime(at: step) else { return }
+    guard let limit = timelyAnswer(to: unit) == nil ? wait.limit : deployment.responseTime(at: step) else { return }
     // A timer in an activity is a plain sleep.
     if node.work == .durable, !wait.isTimer || !deployment[step].isInActivity {
       out.armDurably(alarm(units[unit].identity, units[unit].path, step), after: .exactly(limit))
@@ -54,6 +54,14 @@ extension NodeMachine {
 
   /// Units that wait now.
   public var waitingUnits: Int { units.handles { $0.phase == .waiting }.count }
+
+  /// The wait that this timer ends; nil for any other timer.
+  public func wait(endedBy timer: NodeTimer) -> StepID? {
+    if case .alarm(_, _, let step) = timer { return step }
+    guard case .unit(let serial) = timer, let unit = units.handle(of: serial), units[unit].phase == .waiting
+    else { return nil }
+    return currentStep(of: unit)
+  }
 
   func currentWait(of unit: UnitHandle) -> (StepID, Wait)? {
     guard let step = currentStep(of: unit), case .wait(let wait) = graph[step].verb else { return nil }

@@ -38,13 +38,3 @@ struct CountingTimer: Sendable {
     return true
   }
 }
-
-extension LookupTable<UInt64, Int> {
-  /// Returns the new count.
-  mutating func increment(_ key: UInt64) -> Int {
-    update(key, default: 0) {
-      $0 += 1
-      return $0
-    }
-  }
-}

@@ -44,12 +44,13 @@ package struct Deadlines: Sendable {
     var previous = SimInstant.start
     /// The time at which the latest attempt failed; nil while that attempt is in progress.
     var failedAt: SimInstant?
-    /// True once this call or delivery has used up its attempts. Repeats caused by upstream retries are then ignored.
+    /// True once this call or delivery has used up its attempts, and an upstream retry has started it again.
     var hasRunOut = false
     /// Of a block, whose attempts have no event of their own: the number of the next one, and its earliest start.
     var next: (number: Int, start: SimInstant)?
 
-    var isExhausted: Bool { failedAt != nil && !hasRunOut && number > 1 }
+    var hasFailedAgain: Bool { failedAt != nil && number > 1 }
+    var isExhausted: Bool { hasFailedAgain && !hasRunOut }
   }
 
   /// A time range in which an outage can end so that the design just meets one of its deadlines.
@@ -129,9 +130,13 @@ package struct Deadlines: Sendable {
     }
   }
 
+  /// When the deadlines passed, other than those of single attempts. In order.
+  package var instants: [SimInstant] { windows.map(\.end).sorted() }
+
   /// The outage durations worth trying: each ends just before one of the design's deadlines. Shortest first.
   package func lengths(shorterThan length: SimDuration, from start: SimInstant) -> [SimDuration] {
-    let last = exhausted + attempts.filter(\.isExhausted)
+    // Of the series that upstream retries begin, the first and the last count: they can overlap, and end differently.
+    let last = exhausted + attempts.filter(\.hasFailedAgain)
     return Self.lengths(in: windows + last.map { Window(start: $0.previous, end: $0.last) }, length, start)
   }
 

@@ -37,8 +37,10 @@ extension Graph {
   /// so a search must not take one for the other.
   package func toleratedConditions(of faults: [Fault]) -> [FaultCondition] {
     guard expectations.toleratesByFault else { return [] }
-    return FaultCondition.all(of: faults.map(\.kind)).filter { condition in
-      expectations.tolerate.contains { $0.under.contains(condition) }
-    }
+    return toleratedConditions(among: FaultCondition.all(of: faults.map(\.kind)))
+  }
+
+  func toleratedConditions(among all: [FaultCondition]) -> [FaultCondition] {
+    all.filter { condition in expectations.tolerate.contains { $0.under.contains(condition) } }
   }
 }

@@ -8,7 +8,7 @@ package struct SearchedFault: Equatable, Sendable {
   package static let crash = SearchedFault(keyword: .crash)
   package static let replicaCrash = SearchedFault(keyword: .crash, isOfReplica: true)
 
-  /// Random schedules draw in this order, so another order gives each seed other faults.
+  /// In the order in which a report lists them.
   package static let all: [SearchedFault] =
     [crash, replicaCrash]
     + [.pause, .down, .partition, .drop, .duplicate, .delay, .reorder, .poison, .slow, .skew].map { Self(keyword: $0) }

@@ -66,6 +66,7 @@ package struct Execution: Sendable {
     blankJudge: WorkJudge? = nil
   ) {
     let deployment = deployment.sharing(load.same, isMeasured: load.isMeasured)
+      .answering(after: choices.responseTimes(in: deployment.graph))
     self.deployment = deployment
     self.faults = faults
     self.load = load
@@ -180,8 +181,21 @@ package struct Execution: Sendable {
 
   @inline(never)
   private mutating func endUnlessExtended(_ rest: Simulator<LabMachine>.Rest, beyond former: SimInstant) {
-    let goesOn = rest == .limit ? limit > former : continueSweeps(isAtRest: true) || awaitClient()
+    let goesOn = rest == .limit ? limit > former || awaitTimer() : continueSweeps(isAtRest: true) || awaitClient()
     if !goesOn { ending = .rested(rest) }
+  }
+
+  /// Work that only waits for a timer is not stuck, however far a fault or a repeat has put that off.
+  private mutating func awaitTimer() -> Bool {
+    guard deployment.graph.steps.contains(where: { $0.verb.category == .wait || $0.within != nil }) else {
+      return false
+    }
+    for next in simulator.upcoming {
+      guard case .fire(let machine, .node(let timer)) = next.action, let node = simulator.cluster[machine].machine.node
+      else { continue }
+      if horizon.awaitTimer(timer, of: node, at: next.instant) { return true }
+    }
+    return false
   }
 
   /// The limit that the run has passed, if any.
@@ -367,7 +381,13 @@ package struct Execution: Sendable {
     var facts = RunFacts(of: injected.map { faults[$0] }, in: deployment.graph, missing: missing)
     facts.isEndless = isEndless
     facts.overloads = overloads
+    if isRaceOfLoad { facts.conditions = deployment.graph.toleratedConditions(among: [.race]) }
     return facts
+  }
+
+  /// True for a run without faults whose requests come apart, and still overlap. That is a race without a hold.
+  package var isRaceOfLoad: Bool {
+    faults.isEmpty && load.isSpaced && !load.isMeasured && simulator.firstInputDuringWork < load.count
   }
 
   package var progress: [WorkflowProgress] { judging.progress }

@@ -34,6 +34,10 @@ struct Horizon: Sendable {
   private var endOfBackoffs = SimInstant.start
   private var knownEndOfFaults = SimInstant.start
 
+  /// For how many more timers the run goes on, although nothing above has counted them. Work that waits again and again
+  /// has no last one.
+  private var timersToAwait = 16
+
   /// Of unlimited retries. Random answers hardly ever need more, and work that fails forever still ends.
   private static let countedRetries = 32
 
@@ -85,6 +89,22 @@ struct Horizon: Sendable {
   }
 
   mutating func postpone(until instant: SimInstant) { start = max(start, instant) }
+
+  /// Moves the horizon behind the pending timer of a wait or a `within`, and returns false if it stays. A timer that is
+  /// much shorter than the horizon has had time enough, and belongs to work that goes round in circles.
+  mutating func awaitTimer(_ timer: NodeTimer, of node: NodeMachine, at instant: SimInstant) -> Bool {
+    let limit =
+      if case .within = timer {
+        graph.steps.compactMap(\.within?.finite).max()
+      } else {
+        node.wait(endedBy: timer).flatMap(longestWait)
+      }
+    guard timersToAwait > 0, let limit, limit.microseconds > length.microseconds / 100 else { return false }
+    timersToAwait -= 1
+    // Only a little behind it, or endless work would get a whole horizon for each timer, and outlive its retention.
+    postpone(until: instant + SimDuration(microseconds: length.microseconds / 24 - length.microseconds))
+    return true
+  }
 
   /// A fault that strikes at a step is not known before, and may fail an attempt whose long backoff is already set.
   @inline(__always)
@@ -196,7 +216,7 @@ struct Horizon: Sendable {
 
   @inline(never)
   private func longestWait(at step: StepID) -> SimDuration? {
-    deployment[step].waitLimit ?? (graph[step].verb.waitsForOutside ? graph.responseTime(at: step) : nil)
+    deployment[step].waitLimit ?? (graph[step].verb.waitsForOutside ? deployment.responseTime(at: step) : nil)
   }
 
   /// An attempt of the engine at a reliable call, and the pause behind it. The record does not say which call it is.

@@ -98,7 +98,10 @@ extension Lab {
 
 extension RunSpecification {
   package func load(in graph: Graph) -> Load {
-    if let text = self.load, let stated = NamedLoad(written: text, same: same ?? []) { return stated.load(in: graph) }
+    if let text = self.load, var stated = NamedLoad(written: text, same: same ?? []) {
+      stated.starts = starts ?? []
+      return stated.load(in: graph)
+    }
     var load =
       graph.scenarios.first { $0.name == scenario }?.load ?? graph.usualLoad(sharingNamed: same, starts: starts)
     if isPair == true {

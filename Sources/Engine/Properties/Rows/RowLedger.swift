@@ -95,6 +95,22 @@ func abandonedLocks(_ evidence: Evidence) -> [Anomaly] {
 }
 
 extension WorkJudge {
+  /// A hash that is equal for runs that leave the same behind: their rows end in the same states, and each of their
+  /// effects happened never, once or more often.
+  public var restProfile: UInt64 {
+    var counts = LookupTable<UInt64, Int>()
+    var sum: UInt64 = 0
+    for effect in ledger.effects where counts.increment(UInt64(effect.step.raw)) <= 2 {
+      sum &+= effect.step.fingerprint
+    }
+    for history in ledger.rows.histories.all {
+      guard let last = history.entries.last else { continue }
+      let state = catalogue.counters.representative(of: last.state, ofRow: history.row)
+      sum &+= (~UInt64(history.row) ^ state.fingerprint).fingerprint
+    }
+    return sum
+  }
+
   /// A hash that is equal for runs with the same races: their triggers, in any order, reach the same rows in as many
   /// attempts, apply the same effects, lose the same locks and continue after the same failed calls.
   ///

@@ -42,7 +42,7 @@ package struct Alternative: Sendable {
 
   package let kind: Connection.Kind
   /// The design with the new kind of connection and with `fixes`, as one edit.
-  package let draft: WhatIfDraft
+  @Boxed package private(set) var draft: WhatIfDraft
   package let fixes: [Change]
   /// The check of the draft under every single fault, without its scenarios.
   @Boxed package private(set) var report: GraphReport

@@ -237,6 +237,7 @@ final class CheckGoal: Goal {
     var options = options(for: draft)
     options.onlySites = options.onlySites ?? witnesses
     options.studiesOutages = needsOutageStudy
+    options.isFinal = false
     options.omittedScenarios.formUnion(deferred)
     return QuickCheck(options: options, request: request) { [runs, pace] in pace(runs) }
   }
@@ -381,6 +382,7 @@ final class CheckGoal: Goal {
     var options = CheckOptions(run: request.run, rules: request.rules, faults: faults)
     options.isTraced = false
     options.notesHarms = true
+    options.isFinal = true
     // An edit that only moves the place where work ends must not count as progress, or as a new defect.
     options.listsEndings = false
     if !request.runsScenarios { options.omittedScenarios = Set(draft?.graph.scenarios.map(\.name) ?? []) }

@@ -68,7 +68,8 @@ final class HarmBaseline {
 
   private func rerun(_ run: RunSpecification) -> [FailureID]? {
     guard !run.hasHold else { return nil }
-    let key = [run.faults.texts, run.same, run.starts, [run.choices.text, run.load ?? ""], run.seed.map { ["\($0)"] }]
+    let choices = [run.choices.text, run.load ?? ""] + run.choices.responseTimes.map(\.text)
+    let key = [run.faults.texts, run.same, run.starts, choices, run.seed.map { ["\($0)"] }]
     if let known = reruns[key] { return known }
     let inputs = FailingRun(run, in: deployment.graph, options)
     let failures = inputs.plan(on: deployment).flatMap { self.failures(in: $0, seed: inputs.options.seed) }

@@ -18,7 +18,7 @@ struct BranchVariations {
     var isRace = false
     /// True if its only hold is a `LateArrival.holdUntilRest`. Decisions after that hold are not varied.
     var hasLateArrival = false
-    /// Of a second arrival: the actions that get faults. Other ways stand for the rest.
+    /// Of a second arrival or a variation: the actions that get faults. Other ways stand for the rest.
     var faultedActions: ClosedRange<Int>?
   }
 

@@ -44,6 +44,8 @@ package final class FaultMenu: Sendable {
   /// Shorter than the longest retry budget.
   let shortOutage: SimDuration
   package let longOutage: SimDuration
+  /// As that of `RetryBudgets`. `max_outage` does not limit it.
+  let beyondAllDeadlines: SimDuration
   let forgetsKeys: Bool
   let hasJitteredLimit: Bool
   /// True if a tolerance has `under`, so that no kind of fault may stand for another.
@@ -66,7 +68,8 @@ package final class FaultMenu: Sendable {
     pause = min(limit, sayable(SimDuration(microseconds: budgets.longestWait.microseconds / 2 * 3)))
     delay = min(limit, sayable(budgets.longestWait + .seconds(1)))
     shortOutage = min(limit, sayable(SimDuration(microseconds: max(budgets.longest, .seconds(1)).microseconds / 2)))
-    longOutage = min(limit, budgets.beyondAllDeadlines)
+    beyondAllDeadlines = budgets.beyondAllDeadlines
+    longOutage = min(limit, beyondAllDeadlines)
     forgetsKeys = budgets.forgetsKeys
     toleratesByFault = graph.expectations.toleratesByFault
     hasJitteredLimit = graph.hasJitteredLimit

@@ -59,15 +59,16 @@ struct RetryBudgets {
     attempt * Int64(extra + 1) + graph.backoff(of: step).total(ofRetries: extra)
   }
 
+  /// Sorted. Each length counts once, because a hundred identical readers wait in parallel.
+  var deadlines: [SimDuration] {
+    let all = (stepDeadlines + ownTimeouts + nodeDeadlines + channelDeadlines + keyWindows + rowAges)
+      .compactMap(\.finite).sorted()
+    return zip(all, [.zero] + all).filter { $0 != $1 }.map(\.0)
+  }
+
   /// A duration longer than all deadlines in sequence, so that every retry gives up and every key expires.
   var beyondAllDeadlines: SimDuration {
-    let all = (stepDeadlines + ownTimeouts + nodeDeadlines + channelDeadlines + keyWindows + rowAges).compactMap(
-      \.finite
-    )
-    .sorted()
-    // Count each length once, because a hundred identical readers wait in parallel.
-    let distinct = zip(all, [.zero] + all).filter { $0 != $1 }.map(\.0)
-    let sum = min(distinct.reduce(.seconds(5), +), TypedDuration.longest)
+    let sum = min(deadlines.reduce(.seconds(5), +), TypedDuration.longest)
     return .roundest(above: sum + SimDuration(microseconds: sum.microseconds / 4), below: sum * 2)
   }
 

@@ -15,11 +15,18 @@ struct BranchRun {
   private(set) var judged: SearchTally.Run?
   /// The call with the most attempts, of those that are retried after a timeout.
   private(set) var retriedCall: (step: StepID, attempts: Int)?
+  /// The steps that began, and the states in which they found or left a row, each with its action. Empty for a run
+  /// with faults or holds.
+  private(set) var reached: [(key: UInt64, action: Int)] = []
+  /// The ordinal of the first answer of a person at each wait, in the order of the run.
+  private(set) var answers: [(step: StepID, ordinal: Int)] = []
   private var timedOut: Set<StepID> = []
   private var taken: Set<TakenBranch> = []
 
   /// The bounds of `runCombinations`. A `choose` in a loop has no last combination.
   static let mostCombinations = 256
+  /// The same for a single request, while a step may still lie behind a combination.
+  static let mostCombinationsForSteps = 8_192
   static let mostCombinationSteps = 500_000
 
   init(
@@ -56,8 +63,13 @@ struct BranchRun {
   }
 
   private mutating func note(_ events: [Event<LabMachine>]) {
+    let action = execution.simulator.steps - 1
     for case .observed(_, .work(let observation)) in events {
-      if case .chose(_, let step, let option, _) = observation { taken.insert(TakenBranch(step: step, option: option)) }
+      if case .began(_, let step) = observation { reached.append((~UInt64(step.raw), action)) }
+      if case .row(let event) = observation {
+        reached.append((AccessOrder.Access(event, in: execution.deployment, byClass: true).kind, action))
+      }
+      if case .chose(_, let step, let option, _) = observation { note(TakenBranch(step: step, option: option)) }
       if case .callFailed(_, let step, _, .timedOut) = observation { timedOut.insert(step) }
       if case .called(_, let step, _, let attempt) = observation, timedOut.contains(step),
         attempt > retriedCall?.attempts ?? 1
@@ -66,19 +78,28 @@ struct BranchRun {
       }
     }
   }
+
+  private mutating func note(_ branch: TakenBranch) {
+    taken.insert(branch)
+    guard case .answer? = execution.deployment.graph.responses(at: branch.step).dropFirst(branch.option).first,
+      !answers.contains(where: { $0.step == branch.step })
+    else { return }
+    answers.append((branch.step, execution.simulator.choiceCount))
+  }
 }
 
 extension BranchVariations {
-  /// Runs the combinations of branches that no path took, and returns how many. A section of a design leaves them out.
-  @discardableResult
+  /// Runs the combinations of branches that no path took. A section of a design leaves them out.
+  ///
+  /// - Parameter most: asked before each run how many there may be.
   mutating func runCombinations(
-    within steps: inout Int, _ options: SearchOptions, _ control: SearchControl, run: (Plan, inout Self) -> Void
-  ) -> Int {
+    within steps: inout Int, most: () -> Int = { BranchRun.mostCombinations }, _ options: SearchOptions,
+    _ control: SearchControl, run: (Plan, inout Self) -> Void
+  ) {
     var done = 0
-    while done < BranchRun.mostCombinations, options.scope == nil, steps > 0, untried > 0 {
+    while done < most(), options.scope == nil, steps > 0, untried > 0 {
       guard control.isWithinBounds, let plan = nextCombination() else {
-        control.leave(.bound, count: untried)
-        return done
+        return control.leave(.bound, count: untried)
       }
       let before = control.tally.steps
       run(plan, &self)
@@ -86,6 +107,5 @@ extension BranchVariations {
       if control.tally.isComplete { done += 1 }
     }
     control.tally.omissions.add(.branchCombination, count: untried)
-    return done
   }
 }

@@ -20,17 +20,26 @@ final class PathFaults {
   var raceCandidates = RaceCandidates()
   /// The runs with a fault on the paths with `hasLateArrival`.
   var lateArrivalRuns = RaceCandidates()
+  /// Nil unless a second request is to follow the runs with a fault.
+  var ends: LaterRequests.Ends?
+  /// Only of the races after a fault.
+  private(set) var raceReport = RaceReport()
   private(set) var selector: FaultSelector
   private let setup: RunSetup
   private let options: SearchOptions
   private let control: SearchControl
+  private let alwaysSkipsLoops: Bool
   private var longFaults: [Batch] = []
+  /// Of this load alone, since another shard may have the others.
+  private var hasFailed = false
   /// The fingerprints of runs just after their last fault, in a search of pairs.
   private var visited: Set<UInt64> = []
   /// The runs in which a fault led to other decisions, until those were varied.
   private var decidingRuns: [SearchTally.Run] = []
 
-  init(_ setup: RunSetup, _ options: SearchOptions, _ control: SearchControl) {
+  /// - Parameter alwaysSkipsLoops: false to skip endless redeliveries only once the search has found a violation.
+  init(_ setup: RunSetup, _ options: SearchOptions, _ control: SearchControl, alwaysSkipsLoops: Bool = false) {
+    self.alwaysSkipsLoops = alwaysSkipsLoops
     self.setup = setup
     self.options = options
     self.control = control
@@ -54,7 +63,8 @@ final class PathFaults {
     // Every shard enumerates and selects the same, so only one of them counts it.
     if share.hasRest { control.tally.omissions.merge(selection.omissions) }
     let order = FaultOrder.positions(of: selection.sites, options, setup)
-    let runner = FaultRunner(setup, options, path, selection)
+    var runner = FaultRunner(setup, options, path, selection)
+    runner.notesEnds = ends != nil && plan.holds.isEmpty
     func batch(_ positions: [Int]) -> Batch {
       Batch(runner: runner, sites: positions.filter { share.takes($0 + 1) }.map { ($0, selection.sites[$0]) })
     }
@@ -72,8 +82,8 @@ final class PathFaults {
     var followUps: [(index: Int, outcomes: [FaultHistory.Outcome], deciding: [SearchTally.Run])] = []
     control.run(batch.sites.count, of: setup) {
       index, unread, progress -> (@Sendable () -> (SearchTally, FaultRunner.Result))? in
-      // Only a search that has found a violation takes the shortcut, so a search without any never depends on it.
-      runner.skipsLoops = options.skipsLoops && !control.tally.found.isEmpty
+      // The paths of a search without a violation never depend on the shortcut.
+      runner.skipsLoops = options.skipsLoops && (alwaysSkipsLoops || !control.tally.found.isEmpty)
       let site = batch.sites[index].site
       // Poisons gain the most from it, so few of them begin before the first results are known.
       guard runner.skipsLoops || !site.isPoison || unread <= (index - unread) / 2 else { return nil }
@@ -92,6 +102,8 @@ final class PathFaults {
       for (profile, run) in result.withLateArrival {
         lateArrivalRuns.offer(run, profile: profile, site: batch.sites[index].position)
       }
+      ends?.merge(result.ends)
+      hasFailed = hasFailed || result.tally.hasFailure
       followUps.append((index, result.outcomes, result.deciding.shortest))
     }
     for followUp in followUps.sorted(by: { batch.sites[$0.index].position < batch.sites[$1.index].position }) {
@@ -106,19 +118,25 @@ final class PathFaults {
   func varyDecisions() {
     let bases = exchange(&decidingRuns, with: [])
     var steps = BranchRun.mostCombinationSteps
-    control.run(bases.count, of: setup) { index, _, progress -> (@Sendable () -> (SearchTally, BranchVariations))? in
+    let notesEnds = ends != nil
+    control.run(bases.count, of: setup) {
+      index, _, progress -> (@Sendable () -> (SearchTally, (BranchVariations, LaterRequests.Ends)))? in
       { [setup, options, base = bases[index]] in
         let first = BranchVariations.Plan(choices: base.choices, holds: base.faults)
         var branches = BranchVariations(from: first, keeping: base.choicesBeforeFault)
         var tally = SearchTally(setup.deployment.graph)
+        var ends = LaterRequests.Ends()
         while tally.isComplete, let plan = branches.next() {
-          tally.merge(BranchRun(plan, varying: base, setup, options, &branches, pace: progress.pace).tally)
+          let run = BranchRun(plan, varying: base, setup, options, &branches, pace: progress.pace)
+          tally.merge(run.tally)
+          if notesEnds, let judged = run.judged, judged.faults.count == 1 { ends.offer(judged, endOf: run.execution) }
         }
-        return (tally, branches)
+        return (tally, (branches, ends))
       }
-    } receive: { index, branches in
+    } receive: { index, result in
+      ends?.merge(result.1)
       // The combinations of all runs share one bound, so they are not left to the jobs.
-      var rest = branches
+      var rest = result.0
       let progress = control.sharedProgress()
       rest.runCombinations(within: &steps, options, control) { plan, branches in
         let run = BranchRun(plan, varying: bases[index], setup, options, &branches, pace: progress.pace)
@@ -128,17 +146,24 @@ final class PathFaults {
   }
 
   /// Reorders one run for each kind of work that a fault brings to the rows.
-  func reorder(with races: RaceSearch) {
+  ///
+  /// - Parameter steps: what the runs with a short fault may take in all, if their usual bound allows less.
+  func reorder(with races: RaceSearch, within steps: Int) {
     let candidates = exchange(&raceCandidates, with: RaceCandidates())
     let runs = candidates.shortest
     if control.isWithinBounds { control.tally.omissions.add(.sameRaces, count: candidates.offered - runs.count) }
-    control.run(runs.count, of: setup) { index, _, progress -> (@Sendable () -> (SearchTally, Void))? in
+    let isShort = runs.map { SearchTally.Standing($0).cause <= .shortFault }
+    let share = hasFailed ? 0 : steps / max(1, isShort.count { $0 })
+    control.run(runs.count, of: setup) { index, _, progress -> (@Sendable () -> (SearchTally, Int?))? in
       { [budget = control.budget] in
-        let result = races.explore(runs[index], within: .withFault, budget: budget, crew: OneByOne()) { _ in
+        let bounds = RaceSearch.Bounds.withFault(runs: isShort[index] ? share / max(1, runs[index].steps) : 0)
+        let result = races.explore(runs[index], within: bounds, budget: budget, crew: OneByOne()) { _ in
           progress.pace()
         }
-        return (result.tally, ())
+        return (result.tally, result.report.holds)
       }
+    } receive: { _, holds in
+      raceReport.holdsAfterFault = [raceReport.holdsAfterFault, holds].compactMap(\.self).min()
     }
   }
 }

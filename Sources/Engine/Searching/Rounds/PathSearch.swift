@@ -9,13 +9,22 @@ import Simulation
 /// their faults to `PathFaults`.
 ///
 /// In a design with rows, `RaceSearch` reorders each run without faults. An order that reaches a new branch is a
-/// further path. So are the orders of `ArrivalSearch`.
+/// further path. So are the orders of `ArrivalSearch`, and each variation from where it reaches a new step or state of
+/// a row. A variation is another combination of branches, or another time for the answer of a person.
 final class PathSearch {
   private struct Path {
     let plan: BranchVariations.Plan
     let number: Int
     /// Nil without rows, on a path that a race leads to, and once all its orders were tried.
     var races: RaceSearch.State?
+  }
+
+  /// It gets all its faults only as far as `stepsForVariations` allows.
+  private struct Variation {
+    let plan: BranchVariations.Plan
+    let run: SearchTally.Run
+    /// Nil if it has no races.
+    let raceProfile: UInt64?
   }
 
   let setup: RunSetup
@@ -26,6 +35,16 @@ final class PathSearch {
   private(set) var size = 0
   /// As `BranchRun.retriedCall`, on the first path.
   private(set) var retriedCall: (step: StepID, attempts: Int)?
+  /// Nil unless this load is a single request, and a second one can meet what it leaves behind.
+  var laterRequests: LaterRequests? {
+    didSet { faults.ends = laterRequests == nil ? nil : LaterRequests.Ends() }
+  }
+  /// The keys of `BranchRun.reached` that have their faults, on a path of this load or of an earlier one.
+  var reached: Set<UInt64> = []
+  /// The steps after which no further variation gets faults.
+  var stepsForVariations = 0
+  /// What the races after a fault may take, in steps, beyond their usual bound.
+  var stepsForRaces = 0
   private let options: SearchOptions
   private let control: SearchControl
   /// Nil for a design without rows.
@@ -34,10 +53,18 @@ final class PathSearch {
   private var branches: BranchVariations
   /// Those that need no race, and the same with `holdsSeparatingRequests`.
   private var paths: [Path] = []
+  private var variations: [Variation] = []
+  /// The answers that are still to come at other times, each with the choices of its run.
+  private var answered: [(choices: ForcedChoices, step: StepID, ordinal: Int)] = []
+  /// What the runs without faults leave behind, if there are `laterRequests`.
+  private var ends = LaterRequests.Ends()
   private var nextNumber: Int
   private var finishedRaces = RaceReport()
   /// As `SearchTally.certain`, of the runs so far.
   private var certain: [TakenBranch?: Set<SearchTally.Thing>] = [:]
+
+  /// Of the answers in the runs of one load, how many come at other times too.
+  private static let mostTimedAnswers = 64
 
   /// - Parameter number: its position among the loads.
   init(_ setup: RunSetup, number: Int, _ options: SearchOptions, _ control: SearchControl) {
@@ -62,13 +89,16 @@ final class PathSearch {
     case .simpleRaces:
       for index in paths.indices { reorder(&paths[index], throughHolds: 1) }
       for path in paths where path.plan.holds.isEmpty { arrivals?.reorder(path.plan) }
+      laterRequests?.follow(ends)
     case .shortFaults:
       for path in paths { faults.tryShortFaults(on: path.plan, number: path.number) }
-      faults.varyDecisions()
+      followFaults()
     case .longFaults:
       faults.tryLongFaults()
-      faults.varyDecisions()
+      followFaults()
       if options.mostSteps != .max { runCombinations() }
+      searchVariations()
+      omitVariations()
     case .deepRaces:
       arrivals?.varyDecisions()
       for index in paths.indices { finishRaces(of: &paths[index]) }
@@ -77,29 +107,39 @@ final class PathSearch {
       searchPathsOfRaces()
     case .racesAfterFaults:
       arrivals?.reorderRunsWithFaults()
-      if let races { faults.reorder(with: races) }
+      if let races { faults.reorder(with: races, within: stepsForRaces) }
     }
   }
 
   /// After `simpleRaces`: the orders with up to two holds, tried or not.
-  var knownOrders: Int { paths.compactMap(\.races).reduce(0) { $0 + $1.runs + $1.waiting } }
+  var knownOrders: Int { paths.compactMap(\.races).reduce(0) { $0 + $1.knownOrders } }
   var arrivalPaths: Int { arrivals?.paths.count ?? 0 }
   var waitingOrders: Int { paths.compactMap(\.races).reduce(0) { $0 + $1.waiting } }
   var hasTooManyRaces: Bool { paths.contains { $0.races?.isTooLarge == true } }
-  var raceReport: RaceReport { paths.compactMap(\.races).reduce(into: finishedRaces) { $0.merge($1.report) } }
+  var raceReport: RaceReport {
+    (paths.compactMap(\.races?.report) + [faults.raceReport]).reduce(into: finishedRaces) { $0.merge($1) }
+  }
+
+  var hasVariations: Bool { !variations.isEmpty }
+
+  private func followFaults() {
+    faults.varyDecisions()
+    if let ends = faults.ends { laterRequests?.follow(ends) }
+  }
 
   // MARK: Paths
 
   private func findPaths() {
     let load = nextNumber / SearchTally.Place.pathsPerLoad
     while control.isWithinBounds, let plan = branches.next() {
-      guard let path = path(of: plan) else { continue }
+      guard let path = path(of: plan, judge(plan, &branches)) else { continue }
       paths.append(path)
       for hold in holdsSeparatingRequests(of: plan) { branches.add(plan, holds: [hold]) }
     }
     control.leave(.unsearchedPath, count: branches.remaining)
     // Under a bound on steps they come after the faults, which find more.
     if options.mostSteps == .max { runCombinations() }
+    varyResponseTimes()
     if control.isWithinBounds { control.tally.certain[load] = certain }
   }
 
@@ -128,26 +168,32 @@ final class PathSearch {
   private func searchPathsOfRaces() {
     guard races != nil else { return }
     while control.isWithinBounds, let plan = branches.next() {
-      guard var path = path(of: plan) else { continue }
-      finishRaces(of: &path)
-      faults.tryShortFaults(on: plan, number: path.number)
-      faults.tryLongFaults()
+      if let path = path(of: plan, judge(plan, &branches)) { search(path) }
     }
     // Otherwise the first round has counted them.
     if control.rounds.hasFinished(.noFault) { control.leave(.unsearchedPath, count: branches.remaining) }
     faults.varyDecisions()
     runCombinations()
+    omitVariations()
   }
 
-  /// Runs a plan without faults. Nil if that run has no end.
-  private func path(of plan: BranchVariations.Plan) -> Path? {
-    var path = Path(plan: plan, number: nextNumber)
-    let result = judge(plan, &branches)
+  /// Takes a path that turns up after the first round through the rounds that it has missed.
+  private func search(_ late: Path) {
+    var path = late
+    finishRaces(of: &path)
+    faults.tryShortFaults(on: path.plan, number: path.number)
+    faults.tryLongFaults()
+  }
+
+  /// Nil if the run of the plan has no end.
+  private func path(of plan: BranchVariations.Plan, _ result: BranchRun) -> Path? {
     let run = result.execution
     guard run.isComplete, !run.isEndless, let judged = result.judged else {
       if run.isComplete { control.tally.omissions.add(.endlessPath) } else { control.leave(.unsearchedPath) }
       return nil
     }
+    var path = Path(plan: plan, number: judged.way)
+    reached.formUnion(result.reached.map(\.key))
     if longestPath == nil { retriedCall = result.retriedCall }
     longestPath = max(longestPath ?? .zero, run.simulator.now - .start)
     size += run.simulator.steps
@@ -160,12 +206,15 @@ final class PathSearch {
     return path
   }
 
-  @discardableResult
   private func judge(_ plan: BranchVariations.Plan, _ branches: inout BranchVariations) -> BranchRun {
     let run = BranchRun(plan, number: nextNumber, setup, options, &branches, pace: control.sharedProgress().pace)
     nextNumber += 1
     // The search of races has counted such a run.
     if !plan.isRace || !run.tally.isComplete { control.add(run.tally, of: setup) }
+    if control.round == .noFault, plan.holds.isEmpty, let judged = run.judged {
+      if laterRequests != nil { ends.offer(judged, endOf: run.execution) }
+      if plan.choices.responseTimes.isEmpty { noteAnswers(in: run, plan.choices) }
+    }
     let shown = Set(run.tally.found.map(\.thing))
     for branch in [nil] + (run.judged?.branches ?? []) {
       certain[branch] = certain[branch]?.intersection(shown) ?? shown
@@ -173,13 +222,84 @@ final class PathSearch {
     return run
   }
 
+  // MARK: Variations
+
   private func runCombinations() {
     // After the first round, only one of the shards that share this load counts them.
     guard control.round == .noFault || faults.share.hasRest else { return }
     var rest = branches.splitOffCombinations()
     var steps = BranchRun.mostCombinationSteps
-    let done = rest.runCombinations(within: &steps, options, control) { judge($0, &$1) }
-    if options.faults > 0 { control.tally.omissions.add(.combinationWithoutFaults, count: done) }
+    func most() -> Int {
+      let mayReachMore = setup.load.count == 1 && control.round == .noFault && hasUnreachedSteps
+      return mayReachMore ? BranchRun.mostCombinationsForSteps : BranchRun.mostCombinations
+    }
+    rest.runCombinations(within: &steps, most: most, options, control) { keep(judge($0, &$1), of: $0) }
+  }
+
+  private var hasUnreachedSteps: Bool { control.tally.coverage.steps.contains(false) }
+
+  /// Lets each person answer just before and just after each deadline that passes during the wait.
+  private func varyResponseTimes() {
+    guard options.triesAdditions, options.scope == nil else { return }
+    let all = exchange(&answered, with: [])
+    control.tally.omissions.add(.branchCombination, count: all.count - Self.mostTimedAnswers)
+    for (earlier, step, ordinal) in all.prefix(Self.mostTimedAnswers) where control.isWithinBounds {
+      let times = ResponseTimes(at: step, after: earlier, setup, pace: control.sharedProgress().pace)
+      control.tally.omissions.add(.branchCombination, count: times.omittedDeadlines)
+      for choices in times.all {
+        var later = BranchVariations(from: .init(choices: choices), keeping: ordinal)
+        while control.isWithinBounds, let next = later.next() { keep(judge(next, &later), of: next) }
+      }
+    }
+  }
+
+  /// Each person is slow alone, and after all those before have been slow.
+  private func noteAnswers(in run: BranchRun, _ choices: ForcedChoices) {
+    let open = run.answers.filter { ResponseTimes.areOpen(at: $0.step, in: setup.deployment.graph) }
+    for (count, answer) in open.enumerated() {
+      let slow = ResponseTimes.slowest(at: open.prefix(count).map(\.step), choices, setup.menu)
+      answered += [choices, slow].withoutRepeats.map { ($0, answer.step, answer.ordinal) }
+    }
+  }
+
+  private func keep(_ result: BranchRun, of plan: BranchVariations.Plan) {
+    guard let judged = result.judged, result.execution.isComplete, !result.execution.isEndless else { return }
+    // A search with a bound on steps has no round left for another path.
+    let canBePath = options.triesAdditions && (control.round == .noFault || options.mostSteps == .max)
+    if canBePath, let first = result.reached.first(where: { !reached.contains($0.key) }) {
+      var rest = plan
+      rest.faultedActions = first.action...Int.max
+      if let path = path(of: rest, result) { control.round == .noFault ? paths.append(path) : search(path) }
+    }
+    let hasRaces = races != nil && result.execution.firstRest == .settled
+    let profile = hasRaces ? result.execution.raceProfile(thinsCounters: setup.thinsRepeats) : nil
+    variations.append(Variation(plan: plan, run: judged, raceProfile: profile))
+  }
+
+  /// Their cost is known only afterwards, so one shard has them all. Pairs would use up the steps at the first one.
+  private func searchVariations() {
+    guard stepsForVariations > 0, faults.share.hasRest else { return }
+    var single = options
+    single.faults = 1
+    single.share = .everything
+    let own = PathFaults(setup, single, control, alwaysSkipsLoops: true)
+    own.raceCandidates = faults.raceCandidates
+    own.ends = faults.ends
+    let last = control.tally.steps + stepsForVariations
+    while control.tally.steps < last, control.isWithinBounds, !variations.isEmpty {
+      let variation = variations.removeFirst()
+      if let profile = variation.raceProfile { own.raceCandidates.offer(variation.run, profile: profile) }
+      own.tryShortFaults(on: variation.plan, number: variation.run.way)
+      own.tryLongFaults()
+      own.varyDecisions()
+    }
+    faults.raceCandidates = own.raceCandidates
+    if let ends = own.ends { laterRequests?.follow(ends) }
+  }
+
+  private func omitVariations() {
+    let count = exchange(&variations, with: []).count
+    if options.faults > 0, faults.share.hasRest { control.tally.omissions.add(.combinationWithoutFaults, count: count) }
   }
 
   // MARK: Races

@@ -88,13 +88,13 @@ extension SearchTally.Way {
 
   private init(_ variant: SearchTally.Variant, in run: SearchTally.Run, _ graph: Graph) {
     self.variant = variant
-    branches = run.faults.isEmpty ? run.branches : []
+    branches = run.faults.isEmpty && !run.isRaceOfLoad ? run.branches : []
     load = run.way / SearchTally.Place.pathsPerLoad
     if let fault = run.faults.first(where: { !$0.kind.isHold }) {
       kind = run.faults.count > 1 ? .anyFault : FailureWay.Kind(fault.kind.keyword)
       places = kind == .anyFault ? [] : fault.kind.ends(in: graph)
     } else {
-      kind = run.faults.isEmpty ? .noFault : .race
+      kind = run.faults.isEmpty && !run.isRaceOfLoad ? .noFault : .race
       places = []
     }
   }

@@ -26,12 +26,18 @@ struct FaultRunner: Sendable {
     var shortLengths: [SimDuration] = []
     /// Those in which the fault led to other decisions than those of the path.
     var deciding = RaceCandidates()
+    /// What its runs leave behind for a later request, if the load is a single one.
+    var ends = LaterRequests.Ends()
+    /// True if a long outage has lost accepted work, and broken no expectation.
+    fileprivate var hasQuietLoss = false
     /// The versions of the fault that are still to be run with unlucky backoffs.
     fileprivate var unlucky: [FaultSite.Offer] = []
   }
 
   /// Whether identical rounds of an endless redelivery are skipped.
   var skipsLoops = false
+  /// Whether results have `ends`.
+  var notesEnds = false
   private let setup: RunSetup
   private let options: SearchOptions
   /// Not the `ExecutionPath`, whose list of faults would stay in memory between the rounds.
@@ -101,7 +107,7 @@ struct FaultRunner: Sendable {
     if setup.deployment.graph.expectations.toleratesByFault || blamesLongOutage(result.tally) {
       for offer in setup.menu.briefSlowdowns(among: [site.offer] + offers + further) { retry(with: offer) }
     }
-    if site.offer.fault.kind.isFiniteOutage, blamesLongOutage(result.tally) {
+    if site.offer.fault.kind.isFiniteOutage, result.hasQuietLoss || blamesLongOutage(result.tally) {
       let variant = offers.count + further.count + 2
       retry(with: setup.menu.offer(site.offer, lasting: FaultCondition.longestShortFault, variant: variant))
     }
@@ -150,6 +156,12 @@ struct FaultRunner: Sendable {
       result.unlucky.append(offer)
     }
     if options.scope != nil { result.outcomes.append(FaultHistory.outcome(of: trail.run, judged.judgement)) }
+    if notesEnds { result.ends.offer(judged, endOf: trail.run) }
+    if Cause(site.offer.fault.kind) == .longOutage, case let graph = setup.deployment.graph, !graph.isOnPlatform,
+      !QuietLoss.requests(in: judged, of: graph, hasShortFault: true).isEmpty
+    {
+      result.hasQuietLoss = true
+    }
     // The check fails once a counter has left its range, and each further value would bring other races.
     let hasRunAway =
       judged.judgement.hasViolation && judged.judgement.violations.contains { $0.cause.anomaly?.reason == .outOfRange }

@@ -14,15 +14,27 @@ struct FaultShrinker {
   /// The way that the run goes.
   var choices = ForcedChoices.none
   let thing: SearchTally.Thing
-  /// As `SearchTally.Finding.same`.
-  var same: [NameID]?
-  var starts: [Int] = []
+  let load: Load
   /// Once it says stop, no further run shows the thing, and the faults stay as they are.
   var pace: () -> Pace = { .goOn }
 
   struct Shrunk {
     var faults: [Fault]
     var steps: Int
+  }
+
+  /// The finding with its faults reduced; nil where its run does not show it.
+  static func shrink(_ finding: SearchTally.Finding, in deployment: Deployment, pace: @escaping () -> Pace)
+    -> SearchTally.Finding?
+  {
+    let shrinker = FaultShrinker(
+      deployment: deployment, seed: finding.seed, choices: finding.choices, thing: finding.thing,
+      load: finding.run(in: deployment.graph).load(in: deployment.graph), pace: pace)
+    guard let shrunk = shrinker.shrink(finding.faults) else { return nil }
+    var smaller = finding
+    smaller.faults = shrunk.faults
+    smaller.steps = shrunk.steps
+    return smaller
   }
 
   /// - Parameter faults: of a run that shows the thing.
@@ -42,7 +54,6 @@ struct FaultShrinker {
 
   /// The length of the run under these faults; nil where it does not show the thing.
   func steps(under faults: [Fault]) -> Int? {
-    let load = deployment.graph.usualLoad(sharing: same, starts: starts)
     var run = Execution(deployment, load: load, faults: faults, choices: choices, seed: seed)
     run.finishSkippingLoops(pace: pace)
     guard !run.isStopped else { return nil }

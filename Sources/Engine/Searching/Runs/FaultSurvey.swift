@@ -46,7 +46,7 @@ package struct FaultSurvey {
     budget -= tally.steps
     failures = tally.findings.map(failure)
     failing = tally.findings.filter(isWanted).map {
-      let load = graph.usualLoad(sharing: $0.same, starts: $0.starts)
+      let load = $0.run(in: graph).load(in: graph)
       return RunPlan(name: "advice", load: load, faults: $0.faults, choices: $0.choices, outcome: nil)
     }
     guard !failing.isEmpty || tally.isComplete && result.rounds.stop == nil && budget > 0 else { return nil }

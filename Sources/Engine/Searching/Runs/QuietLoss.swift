@@ -10,6 +10,7 @@ enum QuietLoss {
       let request = group.outcome
       let isLoss = request.result == .lost || request.result == .partial && request.circumstance == nil
       return request.isOwed && isLoss && !missesOnlyOptionalEffects(request, in: graph)
+        && !isLeftToNextSweep(request, in: graph)
     }
     guard !lost.isEmpty, run.judgement.expectations.allSatisfy(\.holds), !graph.declares(.lost) else { return [] }
     // A jump of a clock is no outage, but a far one ends a wait as a long outage does.
@@ -27,6 +28,14 @@ enum QuietLoss {
       let subjects = tolerances.filter { codes.contains(where: $0.covers) }.map(\.subject)
       return !isAccepted && !covers(subjects, group.outcome, in: graph)
     }
+  }
+
+  /// A sweep that has changed nothing, or has only rows left to write, leaves them to its next firing.
+  private static func isLeftToNextSweep(_ request: RequestOutcome, in graph: Graph) -> Bool {
+    guard let holder = request.holder,
+      graph[holder].isVisit || graph.steps.contains(where: { $0.handler == holder && $0.row?.visit != nil })
+    else { return false }
+    return request.result == .lost || request.missing.allSatisfy { name in graph.rows.contains { $0.name == name } }
   }
 
   /// A result counts an optional effect as missing if the request has no other, but the file accepts that loss.

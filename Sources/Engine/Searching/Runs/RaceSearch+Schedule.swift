@@ -26,6 +26,8 @@ extension RaceSearch {
     var fallback: [Hold]?
     /// Where each of `holds` makes a request late; empty if they reverse a conflict.
     var latePlaces: [LateRequests.Place] = []
+    /// True if it reverses one conflict of a run whose only hold makes a request late. That is a simple race.
+    var followsLateRequest = false
 
     /// The same holds, of which the last has no end. That of a late request has none already.
     var openEnded: [Hold] {

@@ -23,7 +23,9 @@ struct RaceSearch: Sendable {
     var runsOfSweep = Int.max
 
     static let withoutFault = Bounds(holds: 2, runs: 3_000, runsOfSweep: 100)
-    static let withFault = Bounds(holds: 1, runs: 50, runsOfSweep: 0)
+    static func withFault(runs: Int = 0) -> Bounds {
+      Bounds(holds: 1, runs: min(max(50, runs), withoutFault.runs), runsOfSweep: 0)
+    }
     /// The hard limit on runs in a race search. A search that hits it with required orders untried is incomplete.
     static let mostRuns = 50_000
 
@@ -107,7 +109,13 @@ struct RaceSearch: Sendable {
     /// True if the next number of holds needs more runs than the bounds allow.
     var isTooLarge: Bool { runs + level.count > bounds.runs(atDepth: depth) }
 
-    func hasTried(holds: Int) -> Bool { depth > holds || waiting == 0 }
+    /// The orders with up to two holds, tried or not. Precondition: those of one hold have been tried.
+    var knownOrders: Int { runs + level.count }
+
+    /// The hold that makes a request late does not count for the simple races.
+    func hasTried(holds: Int) -> Bool {
+      waiting == 0 || depth > holds && !(holds == 1 && level.first?.followsLateRequest == true)
+    }
 
     /// Also for a search that has not ended.
     var report: RaceReport {
@@ -134,13 +142,15 @@ struct RaceSearch: Sendable {
     runner.reusesRuns = reusesRuns
     defer { state.result.report.orders = state.orders.count }
     while !state.hasTried(holds: holds) {
-      guard !state.isTooLarge else {
+      let isAhead = state.depth > holds
+      guard isAhead || !state.isTooLarge else {
         state.result.report.holds = min(state.depth - 1, state.result.report.holds ?? .max)
         guard state.depth > state.bounds.holds else { return }
         return state.result.tally.omissions.add(.raceOrder, count: exchange(&state.level, with: []).count)
       }
-      while !state.level.isEmpty {
-        let batch = Array(state.level.prefix(max(0, min(Self.batch, budget(&state.result.tally)))))
+      while let first = state.level.first, !isAhead || first.followsLateRequest {
+        let affordable = state.level.prefix(max(0, min(Self.batch, budget(&state.result.tally))))
+        let batch = Array(affordable.prefix { !isAhead || $0.followsLateRequest })
         let trials = runner.trials(of: batch, crew: crew) { [runs = state.result.tally.runs] in pace(runs) }
         let finished = trials.prefix { $0.isComplete }
         state.level.removeFirst(finished.count)
@@ -148,7 +158,9 @@ struct RaceSearch: Sendable {
         state.result.tally.isComplete = finished.count == batch.count
         guard state.result.tally.isComplete, !batch.isEmpty else { return }
       }
-      state.level = exchange(&state.next, with: [])
+      if isAhead { return }
+      let next = exchange(&state.next, with: [])
+      state.level = next.filter(\.followsLateRequest) + next.filter { !$0.followsLateRequest }
       state.depth += 1
     }
   }
@@ -181,7 +193,8 @@ struct RaceSearch: Sendable {
       state.result.newPaths.append(path)
     }
     if !trial.isOvertaken, let holds = schedule.fallback, state.planned.insert(holds).inserted {
-      state.level.append(Schedule(holds: holds))
+      let fallback = Schedule(holds: holds, followsLateRequest: schedule.followsLateRequest)
+      state.level.insert(fallback, at: fallback.followsLateRequest ? 0 : state.level.count)
     }
     if let order = trial.order {
       state.level += schedule.shorterWaits(in: order).filter { state.planned.insert($0.holds).inserted }
@@ -198,7 +211,10 @@ struct RaceSearch: Sendable {
       return state.result.tally.omissions.add(.raceOrder)
     }
     let reversed = reversals(in: order, holds: schedule.holds, behind: state.base.faults.count(where: \.kind.isHold))
-    for schedule in reversed where state.planned.insert(schedule.holds).inserted { state.next.append(schedule) }
+    for var next in reversed where state.planned.insert(next.holds).inserted {
+      next.followsLateRequest = schedule.latePlaces.count == 1
+      state.next.append(next)
+    }
     if state.depth == 0, state.base.faults.isEmpty { state.next += Schedule.late(in: order, setup) }
   }
 

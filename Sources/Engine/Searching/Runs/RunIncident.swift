@@ -72,6 +72,7 @@ package struct Sighting<Value: Sendable>: Sendable {
   package let choices: ForcedChoices
   package let starts: [Int]
   package var same: [NameID]?
+  private let load: String?
 
   init(_ value: Value, in run: SearchTally.Run) {
     self.value = value
@@ -79,11 +80,14 @@ package struct Sighting<Value: Sendable>: Sendable {
     seed = run.seed
     choices = run.choices
     starts = run.starts
+    load = run.load
   }
 
   /// Without the seed.
   package func run(in graph: Graph) -> RunSpecification {
-    RunSpecification(faults, choices: choices, same: same, starts: starts, in: graph)
+    var run = RunSpecification(faults, choices: choices, same: same, starts: starts, in: graph)
+    run.load = load
+    return run
   }
 }
 

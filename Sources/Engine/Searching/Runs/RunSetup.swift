@@ -31,10 +31,30 @@ final class RunSetup: Sendable {
     blankJudge = WorkJudge(graph: deployment.graph, same: load.same)
   }
 
+  /// The same design under another load. It is cheaper than a new one.
+  init(_ other: RunSetup, load: Load, same: [NameID]?, seed: UInt64? = nil) {
+    self.load = load
+    self.same = same
+    self.seed = seed ?? other.seed
+    thinsRepeats = other.thinsRepeats
+    deployment = other.deployment
+    menu = other.menu
+    planner = other.planner
+    blankTally = other.blankTally
+    blankJudge = load.same == other.load.same ? other.blankJudge : WorkJudge(graph: deployment.graph, same: load.same)
+  }
+
+  /// The same requests, this far apart. A command with `--load` has to name their fields.
+  func spaced(by distance: SimDuration) -> RunSetup {
+    var spaced = load
+    spaced.every = distance
+    return RunSetup(self, load: spaced, same: load.same)
+  }
+
   /// A run that has not begun.
-  func start(_ faults: [Fault], _ choices: ForcedChoices, seed: UInt64? = nil) -> Execution {
+  func start(_ faults: [Fault], _ choices: ForcedChoices) -> Execution {
     var run = Execution(
-      deployment, load: load, faults: faults, choices: choices, seed: seed ?? self.seed, blankJudge: blankJudge)
+      deployment, load: load, faults: faults, choices: choices, seed: seed, blankJudge: blankJudge)
     run.recoveryMode = .always
     return run
   }

@@ -38,7 +38,7 @@ package struct SearchTally: Sendable {
     /// The actions of a run that no seed and faults lead to: one interleaving, as words of a run file.
     package var path: [String]?
     /// As it was found: a run that was made smaller since has won already.
-    package let standing: Standing
+    package fileprivate(set) var standing: Standing
     /// The first faults in the order of the file that show it, whichever run is kept.
     package fileprivate(set) var first: Place
     package var expectations: [Expectation]
@@ -112,8 +112,10 @@ package struct SearchTally: Sendable {
     var path: [String]?
     /// In the order of the file; empty for a run with faults or holds.
     var branches: [TakenBranch] = []
-    /// True for a random schedule.
+    /// True for a run of `RandomSearch`.
     var isRandom = false
+    /// As `Execution.isRaceOfLoad`.
+    var isRaceOfLoad = false
     /// True for an interleaving in which work takes any time.
     var isUntimed = false
     /// As `Load.starts`.
@@ -153,7 +155,10 @@ package struct SearchTally: Sendable {
     /// Without the holds.
     let faults: Int
     let cause: Cause
+    package let isRandom: Bool
     let holds: Int
+    /// True if its requests come apart, or a person takes another time than usual.
+    let hasOwnTiming: Bool
     /// The sum of the faults' `implausibility`.
     let implausibility: Int
     let steps: Int
@@ -161,9 +166,11 @@ package struct SearchTally: Sendable {
 
     init(_ run: Run, position: Int = 0, code: AnomalyCode? = nil) {
       isPath = run.path != nil
+      isRandom = run.isRandom
+      hasOwnTiming = run.load != nil || !run.choices.responseTimes.isEmpty
       holds = run.faults.count { $0.kind.isHold }
       faults = run.faults.count - holds
-      cause = run.faults.reduce(.noFault) { max($0, Cause($1.kind)) }
+      cause = run.faults.reduce(run.isRaceOfLoad ? .race : .noFault) { max($0, Cause($1.kind)) }
       implausibility = run.faults.reduce(0) {
         $0 + $1.kind.implausibility(asCauseOf: code) + ($1.shortensBackoffs ? 2 : 0)
       }
@@ -176,7 +183,11 @@ package struct SearchTally: Sendable {
       if isPath != other.isPath { return !isPath }
       if faults != other.faults { return faults < other.faults }
       if cause != other.cause { return cause < other.cause }
+      if isRandom != other.isRandom { return !isRandom }
+      // The holds of a race show its order more plainly than a time between its requests does.
+      if cause == .race, hasOwnTiming != other.hasOwnTiming { return !hasOwnTiming }
       if holds != other.holds { return holds < other.holds }
+      if hasOwnTiming != other.hasOwnTiming { return !hasOwnTiming }
       // A short fault is the more likely one.
       if place.isLong != other.place.isLong { return !place.isLong }
       if implausibility != other.implausibility { return implausibility < other.implausibility }
@@ -412,12 +423,29 @@ package struct SearchTally: Sendable {
     variants.keep(finding, for: variant, finding.standing) { $0.joined(with: $1) }
   }
 
-  /// Puts a smaller run in the place of the one that is kept.
-  mutating func replace(_ thing: Thing, faults: [Fault], steps: Int) {
-    guard let position = positions[thing] else { return }
-    found[position].faults = faults
-    found[position].steps = steps
+  /// Puts a smaller run in the place of the one that is kept. It inherits all that decides between shards.
+  mutating func replace(with smaller: Finding) {
+    guard let position = positions[smaller.thing] else { return }
+    let former = exchange(&found[position], with: smaller)
+    found[position].standing = former.standing
+    found[position].first = former.first
+    found[position].expectations = former.expectations
+    found[position].conditions = former.conditions
+    found[position].ending = former.ending
   }
+
+  mutating func countWithoutJudging() { runs += 1 }
+
+  /// Counts a run, and keeps nothing of it but the violations that the file does not declare.
+  mutating func takeFailures(of run: Run, sharing same: [NameID]?) {
+    runs += 1
+    steps += run.steps
+    for finding in Self.findings(in: run) where isFailure(finding) { keep(finding.sharing(same)) }
+  }
+
+  var hasFailure: Bool { found.contains(where: isFailure) }
+
+  private func isFailure(_ finding: Finding) -> Bool { finding.breaksRidesOut || !graph.declares(finding.code) }
 }
 
 extension SearchTally.Thing {
@@ -450,6 +478,13 @@ extension SearchTally.Finding {
     return best
   }
 
+  /// Without the seed.
+  package func run(in graph: Graph) -> RunSpecification {
+    var run = RunSpecification(faults, choices: choices, same: same, starts: starts, in: graph)
+    run.load = load
+    return run
+  }
+
   package func subject(in graph: Graph) -> String {
     anomaly?.subject.name(in: graph) ?? failure?.subject.map { graph[$0].name } ?? graph.name
   }
@@ -467,13 +502,14 @@ extension FaultKind {
 
 extension SearchTally.Run {
   fileprivate var rarestCondition: FaultCondition? {
-    FaultCondition.all(of: faults.map(\.kind)).max { $0.caseIndex < $1.caseIndex }
+    isRaceOfLoad ? .race : FaultCondition.all(of: faults.map(\.kind)).max { $0.caseIndex < $1.caseIndex }
   }
 
   init(_ run: Execution, faults: [Fault], ranks: [FaultMenu.Rank], seed: UInt64, choices: ForcedChoices, way: Int) {
     self.init(
       judgement: run.judgement, faults: faults, ranks: ranks, steps: run.simulator.steps, seed: seed, choices: choices,
-      way: way, starts: run.load.starts)
+      way: way, starts: run.load.starts, load: run.load.isSpaced ? run.load.written : nil)
+    isRaceOfLoad = run.isRaceOfLoad
   }
 }
 

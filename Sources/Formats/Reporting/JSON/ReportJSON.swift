@@ -253,7 +253,7 @@ public enum ReportJSON {
       if let load = violation.load { writer.field("load", load) }
       if let same = violation.same { writer.words("same", same) }
       if let starts = violation.starts { writer.words("starts", starts) }
-      if !violation.choices.isEmpty { writer.field("choices", violation.choices.text) }
+      RunFileJSON.write(violation.choices, to: &writer)
       writer.field("steps", violation.steps)
       writer.field("declared", violation.isDeclared)
       if violation.isKnown { writer.field("known", true) }
@@ -264,6 +264,7 @@ public enum ReportJSON {
       }
       writer.field("run", violation.run)
       if let seed = violation.seed { writer.field("seed", seed) }
+      if violation.isRandom == true { writer.field("random", true) }
     }
     writer.list("observed", search.observed) { writer, observed in
       writer.field("code", observed.code.rawValue)
@@ -273,8 +274,10 @@ public enum ReportJSON {
       writer.object("races") { writer in
         writer.field("orders", races.orders)
         writer.field("holds", races.holds)
+        if let holds = races.holdsAfterFault { writer.field("holdsAfterFault", holds) }
       }
     }
+    if let runs = search.randomRuns { writer.field("randomRuns", runs) }
     if search.seeds > 0 { writer.field("seeds", search.seeds) }
     if let interleavings = search.interleavings {
       writer.object("interleavings") { write(interleavings, to: &$0) }

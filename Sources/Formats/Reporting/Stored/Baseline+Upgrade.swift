@@ -53,10 +53,11 @@ extension Baseline {
   func triedByItsRelease(_ violation: ViolationReport, in search: SearchReport) -> ViolationReport? {
     // Other searches add no ways, so a run of theirs could hide behind a milder one.
     guard search.faults <= 1, search.seeds == 0, search.interleavings == nil else { return violation }
-    func isNewer(_ faults: [NamedFault]) -> Bool { Releases.isOrdered(engine, before: Releases.since(faults)) }
+    if violation.isRandom == true { return Releases.isOrdered(engine, before: Releases.randomRound) ? nil : violation }
+    func isNewer(_ run: RunSpecification) -> Bool { Releases.isOrdered(engine, before: Releases.since(run)) }
     var tried = violation
-    tried.ways.removeAll { isNewer($0.run.faults) }
-    return tried.ways.isEmpty && !violation.ways.isEmpty && isNewer(violation.faults) ? nil : tried
+    tried.ways.removeAll { isNewer($0.run) }
+    return tried.ways.isEmpty && !violation.ways.isEmpty && isNewer(RunSpecification(violation)) ? nil : tried
   }
 
   func note(onNew problem: Problem) -> Diagnostic {

@@ -1,8 +1,9 @@
 import Checking
 import DesignRules
 import GraphFile
-import LabEngine
+public import LabEngine
 import Primitives
+import ProgressGraph
 public import Results
 import Text
 
@@ -22,6 +23,8 @@ public struct Baseline: Equatable, Codable, Sendable {
     var faults: Int
     /// Nil unless it is a violation of the search, and in a list from before 0.6.0.
     var ways: KnownWays?
+    /// Nil unless only a random run has shown it.
+    var witness: RandomWitness?
     /// True if the check may drop what it stands for, so that it is not stale when nothing matches.
     var mayBeAbsent: Bool?
     /// Of its code in the list; nil for an entry that was never read.
@@ -68,7 +71,8 @@ public struct Baseline: Equatable, Codable, Sendable {
       entries.append(
         Entry(
           fingerprint: fingerprint, file: problem.file, code: problem.code, subject: problem.subject,
-          message: likeness + problem.message, part: finder.part, faults: finder.faults, ways: ways))
+          message: likeness + problem.message, part: finder.part, faults: finder.faults, ways: ways,
+          witness: problem.violation.flatMap { RandomWitness($0) }))
     }
     for graph in report.graphs {
       for problem in graph.listableProblems.flatMap(\.forEachSubject) {
@@ -89,6 +93,17 @@ public struct Baseline: Equatable, Codable, Sendable {
   /// Keeps the entries of these codes, but does not call them stale.
   public mutating func excuseAbsence(_ isExcused: (String) -> Bool) {
     for index in entries.indices where isExcused(entries[index].code) { entries[index].mayBeAbsent = true }
+  }
+
+  /// Repeats the random runs that it has of one design, and notes in the report which of them no longer fail.
+  public func repeatRandomRuns(
+    of loaded: LoadedGraph, _ options: RunOptions, in graph: inout GraphReport, pace: () -> Pace
+  ) {
+    let passing = entries.filter { entry in
+      guard entry.file == graph.file, let code = AnomalyCode(rawValue: entry.code) else { return false }
+      return entry.witness?.shows(FailureID(code, entry.subject), in: loaded, options, pace: pace) == false
+    }
+    if !passing.isEmpty { graph.passingRandomRuns = passing.map(\.fingerprint) }
   }
 
   /// Marks what is known of one design, before its failures are traced and get advice.
@@ -279,7 +294,7 @@ extension GraphReport {
     case .savedRun, .replay: return (.replay, 0)
     case .budget: return (.budgets, 0)
     case .violation(let violation):
-      let part: CheckPart = violation.path != nil ? .interleavings : violation.seed != nil ? .seeds : .search
+      let part: CheckPart = violation.path != nil ? .interleavings : violation.isRandom == true ? .seeds : .search
       return (part, part == .search ? violation.faults.withoutHolds.count : 0)
     }
   }
@@ -294,8 +309,8 @@ extension GraphReport {
     // That includes the findings about a waiver of HW115.
     let needsTrials = entry.code == RuleBook.clientDefaultCode || entry.message.contains(RuleBook.clientDefaultCode)
     if needsTrials, harmfulDefaults == nil || untriedDefaults != nil { return false }
-    // Other schedules, or another design, and chance does not find it: that proves nothing.
-    if entry.part == .seeds { return false }
+    // That other random runs do not find it proves nothing.
+    if entry.part == .seeds { return passingRandomRuns?.contains(entry.fingerprint) == true }
     if entry.part == .spans { return spans?.isComplete == true }
     // Saved runs that were deleted are replayed by nobody.
     let part = entry.part == .replay ? .scenarios : entry.part

@@ -36,6 +36,7 @@ extension Baseline {
         writer.rows("ways", failure.known.ways.map { [$0.cause.rawValue, $0.kind.rawValue, $0.variant] + $0.places })
         let windows = failure.known.safeWindows
         if !windows.isEmpty { writer.rows("survivesCrashAfter", windows.map { [$0.node, $0.change] }) }
+        if let witness = failure.entry.witness { writer.object("run") { Self.write(witness, to: &$0) } }
       }
     }
   }
@@ -50,14 +51,19 @@ extension Baseline {
     var entries: [Entry] = []
     for value in try fields.list("known") { entries.append(try entry(value, lines)) }
     var causes: [String: KnownWays] = [:]
+    var witnesses: [String: RandomWitness] = [:]
     for value in fields.optional("causes") == nil ? [] : try fields.list("causes") {
       var failure = try JSONFields(value)
       let depth = try failure.word("depth", of: SearchDepth.self)
       let windows = failure.optional("survivesCrashAfter") == nil ? [] : try failure.list("survivesCrashAfter")
       causes[try failure.string("fingerprint")] = KnownWays(
         try failure.list("ways").map(way), through: depth.lastRound, safeWindows: try windows.map(window))
+      witnesses[try failure.string("fingerprint")] = try failure.optional("run").map(witness)
     }
-    for index in entries.indices { entries[index].ways = causes[entries[index].fingerprint] }
+    for index in entries.indices {
+      entries[index].ways = causes[entries[index].fingerprint]
+      entries[index].witness = witnesses[entries[index].fingerprint]
+    }
     var baseline = Baseline(file: file, entries: entries)
     if fields.optional("digests") != nil {
       baseline.designs = try fields.list("digests").map(design)
@@ -68,6 +74,26 @@ extension Baseline {
     baseline.hasMergedLosses = ["0.1.0", "0.2.0", "0.3.0"].contains(engine)
     baseline.hasFewestFaults = !baseline.hasMergedLosses && engine != "0.4.0"
     return baseline
+  }
+
+  private static func write(_ witness: RandomWitness, to writer: inout JSONWriter) {
+    writer.words("faults", witness.faults)
+    if let load = witness.run.load { writer.field("load", load) }
+    if let same = witness.run.same { writer.words("same", same) }
+    if let starts = witness.run.starts { writer.words("starts", starts) }
+    RunFileJSON.write(witness.run.choices, to: &writer)
+    if let seed = witness.run.seed { writer.field("seed", seed) }
+  }
+
+  private static func witness(_ value: Item) throws(JSONError) -> RandomWitness {
+    var fields = try JSONFields(value)
+    var run = RunSpecification(faults: [])
+    if fields.optional("load") != nil { run.load = try fields.string("load") }
+    if fields.optional("same") != nil { run.same = try fields.strings("same") }
+    if fields.optional("starts") != nil { run.starts = try fields.strings("starts") }
+    run.choices = try RunFileJSON.choices(&fields)
+    if fields.optional("seed") != nil { run.seed = try fields.integer("seed", in: 0...UInt64.max) }
+    return RandomWitness(faults: try fields.strings("faults"), run: run)
   }
 
   private static func way(_ value: Item) throws(JSONError) -> FailureWay {

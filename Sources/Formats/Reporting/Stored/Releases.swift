@@ -1,3 +1,4 @@
+import Primitives
 import Results
 
 /// What each release began to look for. A baseline of an earlier release cannot list it, so it accepts it with a note
@@ -11,13 +12,19 @@ enum Releases {
     "0.7.0": ["HW909", "HW910", "HW911"],
   ]
 
+  /// The first release with random runs before a PASS.
+  static let randomRound = "0.7.0"
+
   /// The first release that reports it; nil if all do.
   static func since(_ diagnostic: Diagnostic) -> String? {
     diagnostic.since ?? codes.first { $0.value.contains(diagnostic.code) }?.key
   }
 
-  /// The first release whose search makes a run with these faults; nil if that is not known.
-  static func since(_ faults: [NamedFault]) -> String? { faults.contains(where: \.isLateRequest) ? "0.6.0" : nil }
+  /// The first release whose search makes this run; nil if that is not known.
+  static func since(_ run: RunSpecification) -> String? {
+    if run.hasLaterRequest || !run.choices.responseTimes.isEmpty { return "0.7.0" }
+    return run.faults.contains(where: \.isLateRequest) ? "0.6.0" : nil
+  }
 
   /// False if either is missing, or is no version number.
   static func isOrdered(_ earlier: String?, before later: String?) -> Bool {

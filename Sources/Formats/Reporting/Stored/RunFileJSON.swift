@@ -39,7 +39,7 @@ public enum RunFileJSON {
       writer.field("scenario", run.scenario)
       write(run.load, to: &writer)
       writer.column("faults", run.faults)
-      if !run.choices.isEmpty { writer.field("choices", run.choices.text) }
+      write(run.choices, to: &writer)
       if let byHand = run.byHand {
         writer.object("byHand") { writer in
           writer.column("faults", byHand.faults)
@@ -103,7 +103,7 @@ public enum RunFileJSON {
       logs: try fields.word("logs", of: LogChoice.self),
       scenario: try fields.string("scenario"),
       faults: try fields.strings("faults"),
-      choices: try fields.optional("choices").map(choices) ?? .none,
+      choices: try choices(&fields),
       load: try fields.value("load").object(load),
       actions: ActionList(actions),
       instants: try instants(&fields, count: actions.count),
@@ -153,8 +153,22 @@ public enum RunFileJSON {
     return instants
   }
 
-  package static func choices(_ value: Item) throws(JSONError) -> ForcedChoices {
-    guard let choices = ForcedChoices(try value.string()) else { throw value.expected("choices such as '1=2 4=1'") }
+  package static func write(_ choices: ForcedChoices, to writer: inout JSONWriter) {
+    if !choices.entries.isEmpty { writer.field("choices", choices.text) }
+    if !choices.responseTimes.isEmpty { writer.words("takes", choices.responseTimes.map(\.text)) }
+  }
+
+  package static func choices(_ fields: inout JSONFields) throws(JSONError) -> ForcedChoices {
+    var choices = ForcedChoices.none
+    if let value = fields.optional("choices") {
+      guard let forced = ForcedChoices(try value.string()) else { throw value.expected("choices such as '1=2 4=1'") }
+      choices = forced
+    }
+    guard let takes = fields.optional("takes") else { return choices }
+    for text in try fields.strings("takes") {
+      guard let time = ForcedChoices.ResponseTime(text) else { throw takes.expected("times such as 'flow/wait=3h'") }
+      choices.responseTimes.append(time)
+    }
     return choices
   }
 

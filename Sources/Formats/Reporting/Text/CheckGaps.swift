@@ -34,6 +34,9 @@ extension GraphReport {
     if let holds = search.races?.holds, search.rounds.hasFinished(.deepRaces) {
       gaps.append("races that need more than \(counted(holds, "hold"))")
     }
+    if let holds = search.races?.holdsAfterFault, search.rounds.hasFinished(.racesAfterFaults) {
+      gaps.append("races after a fault that need more than \(counted(holds, "hold"))")
+    }
     if let bound = search.interleavings?.bound { gaps.append("the remaining interleavings (\(bound.words))") }
     if search.interleavings?.heldBack == true { gaps.append("interleavings with a leader election") }
     if let length = search.maxOutage { gaps.append("outages longer than \(length) (`max_outage`)") }

@@ -117,6 +117,9 @@ struct CheckRows {
     guard report.command == .check else { return enumerated(parts) + "; nothing was run" }
     parts += total("scenario") { $0.scenarios.count } + total("saved run") { $0.regressions.count }
     parts += total("run") { $0.search?.runs }.map { "\($0) \(checked.compactMap(\.search)[0].faultWords)" }
+    if case let random = checked.compactMap(\.search?.randomRuns).reduce(0, +), random > 0 {
+      parts.append("\(random) at random")
+    }
     parts += total("random schedule") { $0.search?.seeds }
     parts += total("state") { $0.search?.interleavings?.distinctStates }.map { "the interleavings of \($0)" }
     return enumerated(parts) + (report.logs == .ideal ? ", on ideal logs" : "") + " (seed \(report.seed))"

@@ -7,21 +7,29 @@ public import Results
 
 extension DiffReport {
   /// Adds a change for each failure that is new or has become worse. Both checks need `CheckOptions.notesWays`.
-  public mutating func addFailures(from before: GraphReport, to after: GraphReport) {
+  ///
+  /// - Parameter failedBefore: whether the run of a random failure has it in the old version too.
+  public mutating func addFailures(
+    from before: GraphReport, to after: GraphReport,
+    failedBefore: (RandomWitness, FailureID) -> Bool = { _, _ in false }
+  ) {
     isComplete = !before.isOpen && !after.isOpen
     guard let earlier = before.search, !before.searchesForEvidence, !changesOnlyDemands else { return }
     let failures = (after.search?.violations ?? []).compactMap { violation -> Change? in
       let isOld = earlier.violations.contains(where: violation.isSameFailure)
-      guard violation.isEvidence != true,
-        let worse = KnownWays(of: violation, in: earlier)?.worsening(of: violation)
-      else { return nil }
+      guard violation.isEvidence != true else { return nil }
       var shown = violation
-      shown.show(worse.witness)
       let code = violation.code.rawValue
-      let words =
-        isOld
-        ? "has a worse \(code) (\(worse.change.words))"
-        : "has a new \(before.isOpen ? "or worse " : "")\(code), \(worse.change.now.words(isDetailed: true))"
+      var words = "has a new \(before.isOpen ? "or worse " : "")\(code)"
+      if let witness = RandomWitness(violation) {
+        guard !isOld, !failedBefore(witness, violation.failure) else { return nil }
+      } else {
+        guard let worse = KnownWays(of: violation, in: earlier)?.worsening(of: violation) else { return nil }
+        shown.show(worse.witness)
+        words =
+          isOld
+          ? "has a worse \(code) (\(worse.change.words))" : "\(words), \(worse.change.now.words(isDetailed: true))"
+      }
       let change = DesignChange(
         violation.isDeclared ? .risky : .breaking, subject: violation.subject, change: words,
         reason: "a run shows it: \(shown.causeWords)", basis: code)

@@ -1,4 +1,6 @@
 import Explaining
+import Primitives
+import ProgressGraph
 public import Results
 import Text
 
@@ -30,15 +32,20 @@ extension ViolationReport {
   /// The full cause of the violation, for a line that is printed without the violation's own description.
   var causeWords: String { (raceWords ?? RunCauses(faults).words) + (sharingWords.map { "; \($0)" } ?? "") }
 
-  /// A phrase that says which field values the run's requests have in common; nil under the default load.
+  /// A phrase that says how the run's requests differ from those of the default load; nil if they do not.
   public var sharingWords: String? {
-    guard let starts else { return fieldWords }
-    return "started at \(enumerated(starts.map { "`\(clipped($0))`" }))" + (fieldWords.map { "; \($0)" } ?? "")
+    var parts = [starts.map { "started at \(enumerated($0.map { "`\(clipped($0))`" }))" }, fieldWords].compactMap(
+      \.self)
+    parts += choices.responseTimes.map { "the answer at `\(clipped($0.step))` takes \($0.length.written)" }
+    if isRandom == true { parts.append("found by a random run") }
+    return parts.isEmpty ? nil : parts.joined(separator: "; ")
   }
 
   private var fieldWords: String? {
     guard let same else { return nil }
     if same.isEmpty { return "with a single request" }
-    return "the requests share only \(enumerated(same.map { "`\(clipped($0))`" }))"
+    let fields = enumerated(same.map { "`\(clipped($0))`" })
+    guard let distance = RunSpecification(self).distance else { return "the requests share only \(fields)" }
+    return "the requests share \(fields), and come \(distance) apart"
   }
 }

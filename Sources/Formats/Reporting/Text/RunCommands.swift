@@ -1,4 +1,5 @@
 import Primitives
+import ProgressGraph
 import Results
 
 extension RunSpecification {
@@ -23,7 +24,8 @@ extension RunSpecification {
     if let load { options.append("--load \(quoted(load))") }
     options += same == [] ? ["--load 1"] : (same ?? []).map { "--same \(quoted($0))" }
     options += (starts ?? []).map { "--start \(quoted($0))" }
-    if !choices.isEmpty { options.append("--choose \(quoted(choices.text))") }
+    if !choices.entries.isEmpty { options.append("--choose \(quoted(choices.text))") }
+    options += choices.responseTimes.map { "--takes \(quoted($0.text))" }
     if seed ?? usual != 1 { options.append("--seed \(seed ?? usual)") }
     return options
   }

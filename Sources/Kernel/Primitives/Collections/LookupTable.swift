@@ -155,3 +155,14 @@ extension LookupTable: Equatable where Value: Equatable {
 }
 
 extension LookupTable: Sendable where Key: Sendable, Value: Sendable {}
+
+extension LookupTable<UInt64, Int> {
+  /// Returns the new count.
+  @discardableResult @inlinable
+  public mutating func increment(_ key: UInt64) -> Int {
+    update(key, default: 0) {
+      $0 += 1
+      return $0
+    }
+  }
+}

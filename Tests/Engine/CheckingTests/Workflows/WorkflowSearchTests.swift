@@ -37,7 +37,7 @@ import Tracing
   @Test(arguments: [
     ("answers-broken", Cause.noFault), ("cancel-broken", .race), ("cancel-after-silence", .race),
     ("cancel-after-the-last-effect", .race), ("cancel-by-the-same-client", .race), ("signal-between-two-waits", .race),
-    ("signal-dropped-if-early", .race),
+    ("signal-dropped-if-early", .noFault),
   ])
   func `a response and a second arrival are no faults`(name: String, cause: Cause) throws {
     #expect(try design(name).check().search?.violations.map(\.cause).min() == cause)
@@ -51,7 +51,7 @@ import Tracing
 
   @Test(arguments: [
     ("person-takes-days", ["somebody answers at `order/wait`"]),
-    ("person-under-a-deadline", ["no answer at `order/wait` comes at the last moment (`takes`)"]),
+    ("person-under-a-deadline", []),
     ("answers-sound", []),
     ("signal-of-another-client", ["`boss` signals each run that waits at `order/wait`"]),
     ("second-start-join-by-key", ["requests with the same `order_id` ask for the same work"]),

@@ -1,0 +1,45 @@
+import GraphNodes
+public import LabEngine
+import Primitives
+import ProgressGraph
+public import Results
+import Searching
+
+/// The shrunk run of a failure that only a random run has shown.
+///
+/// An edit changes the draws, so it proves nothing that another check does not find the failure. Baselines and `diff`
+/// repeat this run instead.
+public struct RandomWitness: Equatable, Codable, Sendable {
+  /// As a file writes them.
+  package var faults: [String]
+  /// All of the run but its faults.
+  package var run: RunSpecification
+
+  package init(faults: [String], run: RunSpecification) {
+    self.faults = faults
+    self.run = run
+  }
+
+  /// Nil for the violations of other searches.
+  public init?(_ violation: ViolationReport) {
+    guard violation.isRandom == true else { return nil }
+    self.init(faults: violation.faults.texts, run: RunSpecification(violation))
+    run.faults = []
+    run.savedRun = nil
+  }
+
+  /// Whether the run has this failure in a design. Nil if its faults do not fit that, or it was stopped.
+  public func shows(_ failure: FailureID, in loaded: LoadedGraph, _ options: RunOptions, pace: () -> Pace) -> Bool? {
+    guard let graph = loaded.graph else { return nil }
+    let deployment = Deployment(graph, logs: options.logs.deployed)
+    let (read, mistakes) = Lab.read(faults: faults, in: deployment.graph, as: "faults")
+    guard mistakes.isEmpty else { return nil }
+    var execution = Execution(
+      deployment, load: run.load(in: graph), faults: read, choices: run.choices, seed: run.seed ?? options.seed)
+    execution.finish(pace: pace)
+    guard execution.isComplete else { return nil }
+    return SearchTally.findings(in: execution.judgement).contains {
+      FailureID($0.code, $0.subject(in: deployment.graph)) == failure
+    }
+  }
+}

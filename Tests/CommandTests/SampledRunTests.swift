@@ -108,6 +108,24 @@ import Testing
     #expect((search["violations"] as? [[String: Any]])?.first?["code"] as? String == "STATE")
   }
 
+  @Test(arguments: [("later-request-and-a-plain-timer", true), ("later-request-after-a-crash", false)])
+  func aReportNamesItsBoundOnALaterRequest(name: String, isBounded: Bool) throws {
+    try copy(name)
+    let words = try run("check a.yaml").output.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+    #expect(words.contains("a second request after a stream window") == isBounded, "\(words)")
+  }
+
+  /// Method: the printer gets an effect that a crash repeats, so that the load fails before its races are searched.
+  @Test func aKnownFailureHidesNoDeepRace() throws {
+    try copy("crash-then-a-race-of-three-holds")
+    let both = try folder.text("a.yaml").replacing("      - tx:\n", with: "      - {effect: beep}\n      - tx:\n")
+      .replacing("expect:\n", with: "expect:\n  at_most_once: [beep]\n")
+    try folder.write("a.yaml", both)
+    try #require(run("check a.yaml --write-baseline known.json").status == 0)
+    let known = try folder.text("known.json")
+    #expect(known.contains("DUP") && known.contains("STATE"), "\(known)")
+  }
+
   @Test func aPassNamesItsBoundOnRacesAfterAFault() throws {
     try copy("crash-then-a-race-of-three-holds")
     let sound = try folder.text("a.yaml").replacing("not: {label: printed}", with: "not: {parcel: new}")

@@ -140,7 +140,7 @@ public struct SearchReport: Equatable, Codable, Sendable {
   package var harms: [RunHarms] = []
   /// The runs of the random round, which are not among `runs`; nil if there was none.
   public var randomRuns: Int?
-  /// How many random schedules were asked for; their runs are among `runs`.
+  /// How many runs `--seeds` has asked for; they are among `runs`.
   public var seeds = 0
   /// Nil where no interleavings were explored.
   public var interleavings: InterleavingReport?
@@ -169,7 +169,7 @@ public struct RaceReport: Equatable, Codable, Sendable {
   /// The same for the runs with a fault.
   public var holdsAfterFault: Int?
 
-  public init() {}
+  public init(holdsAfterFault: Int? = nil) { self.holdsAfterFault = holdsAfterFault }
 
   public mutating func merge(_ other: RaceReport) {
     orders += other.orders

@@ -20,15 +20,6 @@ public struct RunSpecification: Equatable, Codable, Sendable {
   package var isPair: Bool?
   package init(faults: [NamedFault]) { self.faults = faults }
 
-  /// The time between its requests as a file writes it, if they share fields and do not come right after each other.
-  public var distance: String? {
-    guard same?.isEmpty == false, let load, load.hasPrefix("{count: "), let last = load.split(separator: " ").last
-    else { return nil }
-    return last == "1ms}" ? nil : String(last.dropLast())
-  }
-
-  public var hasLaterRequest: Bool { distance != nil }
-
   public init(_ scenario: ScenarioReport) {
     faults = scenario.faults
     self.scenario = scenario.name

@@ -20,7 +20,7 @@ struct FaultSearch {
   private(set) var ownLoads: [PathSearch] = []
   /// The sum of the lengths of the paths of the first round, which is the same in every shard.
   private(set) var size = 0
-  private let setups: [RunSetup]
+  let setups: [RunSetup]
   private let options: SearchOptions
   private let crew: any Crew
   private let hasRaces: Bool

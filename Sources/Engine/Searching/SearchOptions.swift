@@ -27,6 +27,8 @@ package struct SearchOptions: Sendable {
   package var skipsRaces = false
   /// Whether a load that has not failed gets as many races after a short fault as a fixed number of steps allows.
   package var deepensRaces = false
+  /// True if the verdict can be good in spite of a failure, since a baseline or the old version of a design has it too.
+  package var mayAcceptFailures = false
   /// The faults to try first, such as those that failed before an edit.
   package var firstSites: Set<NamedFault.Site> = []
   /// Whether `EqualAttempts` and `CounterClasses` apply.

@@ -5,7 +5,7 @@ package import Primitives
 import ProgressGraph
 package import Results
 
-/// All searches that a check was asked for, one after the other, with one tally: systematic faults, random schedules,
+/// All searches that a check was asked for, one after the other, with one tally: systematic faults, `--seeds` and
 /// interleavings. The random round has a tally of its own.
 package struct WholeSearch {
   private let deployment: Deployment
@@ -18,7 +18,7 @@ package struct WholeSearch {
   package var isFailing: ((Result) -> Bool)?
 
   private static let leastRandomRuns = 2_000
-  /// Rounds 1 to 4 take about one run for each step of a path, and the random round a quarter of that.
+  /// The other rounds grow with the steps of the paths, and so does this one. Their runs differ from shard to shard.
   private static let stepsPerRandomRun = 4
 
   package struct Result {
@@ -45,7 +45,7 @@ package struct WholeSearch {
     groups = StartGroups(deployment.graph)
   }
 
-  /// Single faults and random schedules are independent, and are divided among the shards. Pairs are not: each
+  /// Single faults and random runs are independent, and are divided among the shards. Pairs are not: each
   /// fault is spared what earlier ones have reached, so one shard has all of them.
   package func run(_ progress: @escaping ProgressHandler) -> Result {
     var options = options
@@ -56,7 +56,7 @@ package struct WholeSearch {
     }
     if options.faults > 0 { result.parts.append(.search) }
     let search = searchFaults(options, into: &result, progress)
-    if options.seeds > 0, search.loads.contains(where: { $0.longestPath != nil }) {
+    if options.seeds > 0, search.loads.contains(where: \.hasPath) {
       result.parts.append(.seeds)
       var seeds = RandomSearch(search.loads[0].setup, .seeds, options, crew: crew)
       seeds.onFindings = onFindings
@@ -106,8 +106,7 @@ package struct WholeSearch {
     result.races = search.raceReport
     result.retriedCall = search.loads.lazy.compactMap(\.retriedCall).first
     result.symmetry = search.loads.symmetry
-    result.isEndless =
-      search.tally.isComplete && search.loads.allSatisfy { $0.setup.same != nil || $0.longestPath == nil }
+    result.isEndless = search.tally.isComplete && !search.loads.contains { $0.setup.same == nil && $0.hasPath }
     return search
   }
 

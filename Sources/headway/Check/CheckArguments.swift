@@ -8,7 +8,7 @@ struct SearchArguments: ParsableArguments {
   var faults: Int = 1
 
   @Option(
-    help: ArgumentHelp("Also run this many random fault schedules. (default: 0)", valueName: "n"),
+    help: ArgumentHelp("Also make this many random runs with one to four faults. (default: 0)", valueName: "n"),
     transform: WholeNumber.within(0...1_000_000))
   var seeds: Int = 0
 

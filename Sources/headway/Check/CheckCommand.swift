@@ -26,7 +26,7 @@ struct CheckCommand: ParsableCommand {
         headway check shop.yaml --depth faults              a quicker verdict for a large design with rows
         headway check checkout.yaml --faults 0              only the scenarios
         headway check checkout.yaml --faults 2              also every pair of faults
-        headway check checkout.yaml --seeds 500             also random schedules of faults
+        headway check checkout.yaml --seeds 500             also random runs with several faults
         headway check small.yaml --exhaustive --logs ideal  also every interleaving, within bounds
         headway check Graphs --budget 30s --save failures   bounded, keeps each mildest failure
         headway check Graphs --write-baseline known.json    accept today's problems,

@@ -17,7 +17,7 @@ struct MergeCommand: ParsableCommand {
         headway check Graphs --shard 2/2 --output part2.json    on another
         headway merge part*.json --format sarif --omit-suppressed --output report.sarif
 
-      A shard runs its share of the single faults and random schedules of every design. Work that cannot be split goes \
+      A shard runs its share of the single faults and random runs of every design. Work that cannot be split goes \
       to one shard per design: scenarios, saved runs, pairs of faults (`--faults 2`) and interleavings. A large design \
       with rows is divided best with `--depth faults`.
 

@@ -42,7 +42,7 @@ struct ExportCommand: ParsableCommand {
   )
   var fault: [String] = []
 
-  @OptionGroup var sharing: SharingOption
+  @OptionGroup var requests: RequestOptions
 
   @Flag(help: "Export the run without any fault.")
   var calm = false
@@ -62,7 +62,7 @@ struct ExportCommand: ParsableCommand {
 
   func run() throws {
     let isSaved = SavedRuns.isSaved(path)
-    guard !isSaved || scenario == nil && fault.isEmpty && sharing.isEmpty && !calm else {
+    guard !isSaved || scenario == nil && fault.isEmpty && requests.isEmpty && !calm else {
       throw CommandFailure(message: "a saved run already has its scenario and faults", status: 64)
     }
     guard spanStyle == nil || to == .otlp else {
@@ -74,10 +74,10 @@ struct ExportCommand: ParsableCommand {
     let request =
       isSaved
       ? try RunRequest(saved: path, colour: .auto)
-      : try RunRequest(graph: path, scenario: scenario, sharing: sharing, faults: fault, engine.run, colour: .auto)
+      : try RunRequest(graph: path, scenario: scenario, requests: requests, faults: fault, engine.run, colour: .auto)
     if to == .token { return try delivery.deliver(token(of: saved(request))) }
     if to == .otlp { return try delivery.deliver(spans(of: request)) }
-    let isRun = isSaved || scenario != nil || !fault.isEmpty || !sharing.isEmpty || calm || to.isOfRuns
+    let isRun = isSaved || scenario != nil || !fault.isEmpty || !requests.isEmpty || calm || to.isOfRuns
     guard let graph = request.loaded.graph,
       let bytes = isRun
         ? try to.bytes(of: RunRecord(request.session(of: path), seed: request.options.seed)) : to.bytes(of: graph)

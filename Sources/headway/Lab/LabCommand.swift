@@ -147,8 +147,8 @@ struct LabCommand: ParsableCommand {
   private func reopened(_ path: String, after left: LabLoop, _ screen: LabScreen) throws(CommandFailure) -> LabLoop {
     // What the flags asked for is among the branches by now, and may have another name in the new design.
     var again = self
-    (again.start.load, again.start.sharing.same, again.view.step, again.view.focus) = (nil, [], nil, nil)
-    again.start.sharing.start = []
+    (again.start.load, again.view.step, again.view.focus) = (nil, nil, nil)
+    again.start.requests.removeAll()
     (again.start.scenario, again.start.fault, again.start.choose, again.view.view) = (nil, [], .none, nil)
     // The file is not read again: the next save may be half written by now.
     let request = try RunRequest(left.successor?.design ?? left.design.loaded, left.design.options, colour: look.color)
@@ -200,7 +200,7 @@ struct LabCommand: ParsableCommand {
 
   private var describesRun: Bool {
     start.scenario != nil || start.load != nil || !start.fault.isEmpty || !start.choose.isEmpty
-      || !start.sharing.isEmpty
+      || !start.requests.isEmpty
   }
 
   /// True if the command line says what to show first.
@@ -251,7 +251,7 @@ struct LabCommand: ParsableCommand {
     }
     guard sessions.savedRun != nil || SavedRuns.isSaved(path) else {
       return try RunRequest(
-        graph: path, scenario: start.scenario, load: start.load, sharing: start.sharing, faults: start.fault,
+        graph: path, scenario: start.scenario, load: start.load, requests: start.requests, faults: start.fault,
         choices: start.choose, start.engine.run, colour: look.color, changes: start.changes)
     }
     guard !describesRun else {

@@ -30,7 +30,7 @@ enum LabOptions {
     @Option(help: ArgumentHelp("Add a fault, in graph file syntax. Repeatable.", valueName: "fault"))
     var fault: [String] = []
 
-    @OptionGroup var sharing: SharingOption
+    @OptionGroup var requests: RequestOptions
 
     @Option(
       help: ArgumentHelp(

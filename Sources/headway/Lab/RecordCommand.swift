@@ -40,7 +40,7 @@ struct RecordCommand: ParsableCommand {
   @Option(help: ArgumentHelp("Add a fault, in graph file syntax. Repeatable.", valueName: "fault"))
   var fault: [String] = []
 
-  @OptionGroup var sharing: SharingOption
+  @OptionGroup var requests: RequestOptions
 
   @Option(help: .beside, completion: .file())
   var beside: String?
@@ -84,7 +84,7 @@ struct RecordCommand: ParsableCommand {
     let delivery = try Delivery(to: output, colour: .never, sparing: &files)
     let request = try request()
     var session = try request.session(of: path)
-    let namesRun = scenario != nil || !fault.isEmpty || !sharing.isEmpty || request.isSavedRun
+    let namesRun = scenario != nil || !fault.isEmpty || !requests.isEmpty || request.isSavedRun
     var other = try beside.map {
       try Counterparts.open($0, following: &session, request.options, choosesRun: !namesRun)
     }
@@ -116,9 +116,9 @@ struct RecordCommand: ParsableCommand {
     let log = try LogOpening(path, nil)
     guard log != nil || SavedRuns.isSaved(path) else {
       return try RunRequest(
-        graph: path, scenario: scenario, sharing: sharing, faults: fault, choices: .none, engine.run, colour: .auto)
+        graph: path, scenario: scenario, requests: requests, faults: fault, choices: .none, engine.run, colour: .auto)
     }
-    guard scenario == nil, fault.isEmpty, sharing.isEmpty else {
+    guard scenario == nil, fault.isEmpty, requests.isEmpty else {
       throw CommandFailure(message: "a saved run already fixes its scenario and faults", status: 64)
     }
     if let log { return try RunRequest(log, engine.run, colour: .auto) }

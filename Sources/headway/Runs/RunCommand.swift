@@ -44,7 +44,7 @@ struct RunCommand: ParsableCommand {
     @Option(help: ArgumentHelp("Add a fault, such as '{crash: pay, after: work}'. Repeatable.", valueName: "fault"))
     var fault: [String] = []
 
-    @OptionGroup var sharing: SharingOption
+    @OptionGroup var requests: RequestOptions
 
     @Option(
       help: ArgumentHelp(
@@ -107,7 +107,7 @@ struct RunCommand: ParsableCommand {
         as: "--fault")
       {
       case .plan(var plan):
-        plan = try plan.applying(subject.sharing, in: graph)
+        plan = try plan.applying(subject.requests, in: graph)
         if !changes.asked.isEmpty { plan.dropDeclarations() }
         var report = try graphReport(of: plan, on: loaded, saving)
         if output.format == .text, let run = report.scenarios.first {

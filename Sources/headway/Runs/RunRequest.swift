@@ -25,7 +25,7 @@ struct RunRequest {
 
   /// A graph file with a scenario of its own and faults of the command line.
   init(
-    graph path: String, scenario: String? = nil, load: String? = nil, sharing: SharingOption? = nil,
+    graph path: String, scenario: String? = nil, load: String? = nil, requests: RequestOptions? = nil,
     faults: [String] = [], choices: ForcedChoices = .none, _ options: RunOptions, colour: ColourChoice,
     among names: FileNames = FileNames(), changes: ChangeOptions? = nil
   ) throws(CommandFailure) {
@@ -36,8 +36,8 @@ struct RunRequest {
       var loaded = GraphInput.load(bytes, file: file, from: .file(path: path))
       if let changes { loaded = try changes.applied(to: loaded) }
       var request = Lab.plan(loaded, scenario: scenario, load: load, faults: faults, choices: choices, as: "--fault")
-      if case .plan(let plan) = request, let graph = loaded.graph, let sharing {
-        request = .plan(try plan.applying(sharing, in: graph))
+      if case .plan(let plan) = request, let graph = loaded.graph, let requests {
+        request = .plan(try plan.applying(requests, in: graph))
       }
       try self.init(loaded, request, scenario: scenario, options, colour)
     }

@@ -53,7 +53,7 @@ struct ShowCommand: ParsableCommand {
   @Option(help: ArgumentHelp("Add a fault, in graph file syntax. Repeatable.", valueName: "fault"))
   var fault: [String] = []
 
-  @OptionGroup var sharing: SharingOption
+  @OptionGroup var requests: RequestOptions
 
   @Option(
     name: .shortAndLong, help: ArgumentHelp("Write the result to this file, atomically.", valueName: "file"),
@@ -69,7 +69,7 @@ struct ShowCommand: ParsableCommand {
     var files = TakenFiles(reading: [path])
     let delivery = try Delivery(to: output, colour: color, sparing: &files)
     let isSaved = SavedRuns.isSaved(path)
-    if isSaved, !sharing.isEmpty { throw CommandFailure(message: "a saved run already has its load", status: 64) }
+    if isSaved, !requests.isEmpty { throw CommandFailure(message: "a saved run already has its load", status: 64) }
     if isSaved, case .log(let run) = try SavedRuns.content(path) {
       try show(run, delivery)
       return
@@ -77,7 +77,7 @@ struct ShowCommand: ParsableCommand {
     let request =
       isSaved
       ? try RunRequest(saved: path, colour: color)
-      : try RunRequest(graph: path, scenario: scenario, sharing: sharing, faults: fault, engine.run, colour: color)
+      : try RunRequest(graph: path, scenario: scenario, requests: requests, faults: fault, engine.run, colour: color)
     guard let graph = request.loaded.graph else { throw CommandFailure.cannot("'\(path)' cannot be executed") }
     var session = try request.session(of: path)
     session.go(to: step ?? session.history.tip)

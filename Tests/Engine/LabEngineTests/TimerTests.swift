@@ -213,7 +213,7 @@ import Testing
     let deployment = Deployment(graph, logs: .ideal)
     var search = FaultSearch(deployment)
     search.run()
-    let texts = search.loads[0].faults.selector.candidates.map(\.offer.fault.text)
+    let texts = ExecutionPath(.init(), number: 0, search.setups[0]) { .goOn }.sites.map(\.offer.fault.text)
     for expected in [
       "{crash: a, during: wait, restart: 1s}", "{crash: a, during: wait, restart: 1s, nth: 2}",
       "{crash: b, during: wait, restart: 1s}", "{crash: c, at: 1h, restart: 1s}",

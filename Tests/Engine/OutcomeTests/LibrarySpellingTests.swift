@@ -23,6 +23,22 @@ import Tracing
     compareChecks(minimumPercent: 60) { try $0.reverse() }
   }
 
+  @Test func `the order of branches changes no verdict in the library`() {
+    let reverse: Edit = { try $0.reverseBranches() }
+    compareChecks(Self.designs(where: reverse), minimumPercent: 50, reverse)
+  }
+
+  @Test func `a pass in the library that does not assume an inbox needs none`() {
+    let remove: Edit = { try $0.removeInboxes() }
+    check(Self.designs(where: remove), minimumPercent: 50, remove) { old, new in
+      guard let before = check(old.loaded), let after = check(new.loaded) else { return .skipped("too many runs") }
+      let isAssumed = before.allAssumptions.contains { $0.contains("is an inbox") }
+      let hasPassed = before.search?.violations.isEmpty == true
+      #expect(isAssumed || !hasPassed || after.search?.violations.isEmpty == true, "\(new.source)")
+      return .checked
+    }
+  }
+
   @Test func `a read that decides nothing changes no verdict in the library`() {
     compareChecks(minimumPercent: 60) { try $0.addLookup() }
   }

@@ -53,6 +53,28 @@ struct RewrittenDesign {
     return true
   }
 
+  /// Those of each `choose` and each `is`.
+  mutating func reverseBranches() throws -> Bool {
+    func reversed(_ value: YamlValue, under key: String) -> YamlValue {
+      if case .list(let elements) = value { return .list(elements.map { reversed($0, under: "") }) }
+      guard case .map(let entries) = value else { return value }
+      let inner = entries.map { YamlValue.Entry(key: $0.key, value: reversed($0.value, under: $0.key)) }
+      return .map(["choose", "is"].contains(key) ? inner.reversed() : inner)
+    }
+    let (before, after) = (YamlValue(text.root), reversed(YamlValue(text.root), under: ""))
+    text = try YamlText(Array(after.text(isJSON: false).utf8))
+    return source != before.text(isJSON: false)
+  }
+
+  // MARK: Defaults
+
+  /// Takes the inbox from each `tx` that leaves `dedup` open.
+  mutating func removeInboxes() throws -> Bool {
+    let open = steps(with: "tx").filter { text[$0]?["dedup"] == nil }
+    for path in open { try text.set(path + ["dedup"], to: .verbatim("false")) }
+    return !open.isEmpty
+  }
+
   // MARK: Steps that decide nothing
 
   mutating func addLookup() throws -> Bool {

@@ -16,8 +16,9 @@ extension FaultSearch {
   var runs: Int { tally.runs }
   var isComplete: Bool { tally.isComplete && tally.omissions.areCovered }
   var findings: [SearchTally.Finding] { tally.findings }
-  var selector: FaultSelector { loads[0].faults.selector }
-  var setup: RunSetup { loads[0].setup }
+  var setup: RunSetup { setups[0] }
   var retriedCall: (step: StepID, attempts: Int)? { loads[0].retriedCall }
-  var longestPath: SimDuration? { loads[0].longestPath }
+  /// The run without faults or forced choices.
+  var firstPath: ExecutionPath { ExecutionPath(.init(), number: 0, setup) { .goOn } }
+  var offers: [FaultSite.Offer] { firstPath.sites.withoutRepetitions().map(\.offer).grouped(by: \.fault).map { $0[0] } }
 }

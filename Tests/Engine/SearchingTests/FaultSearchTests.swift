@@ -37,9 +37,7 @@ import Testing
 
   private static func faults(of graph: Graph, logs: Deployment.LogChoice) -> (Deployment, [Fault]) {
     let deployment = Deployment(graph, logs: logs)
-    var search = FaultSearch(deployment, SearchOptions(seed: 1, faults: 0))
-    search.run()
-    return (deployment, search.selector.candidates.map(\.offer.fault))
+    return (deployment, FaultSearch(deployment, SearchOptions(seed: 1)).offers.map(\.fault))
   }
 
   private static func search(_ graph: Graph, logs: Deployment.LogChoice) -> FaultSearch {
@@ -80,11 +78,9 @@ import Testing
   /// Every fault is run to its end; the shortest run for each thing found is kept.
   private static func reference(_ graph: Graph) -> (things: [Thing: Int], observed: Set<AnomalyCode>) {
     let deployment = Deployment(graph, logs: .ideal)
-    var search = FaultSearch(deployment, SearchOptions(seed: 1, faults: 0))
-    search.run()
     var things: [Thing: Int] = [:]
     var observed: Set<AnomalyCode> = []
-    for offer in search.selector.candidates.map(\.offer) {
+    for offer in FaultSearch(deployment, SearchOptions(seed: 1)).offers {
       var run = Execution(deployment, load: deployment.graph.usualLoad, faults: [offer.fault], seed: 1)
       run.finish()
       let judgement = run.judgement

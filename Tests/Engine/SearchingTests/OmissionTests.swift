@@ -91,6 +91,24 @@ struct OmissionTests {
     #expect(omissions[.branchCombination] == 0 || !isWhole)
   }
 
+  @Test func `a combination of branches without an end is counted`() throws {
+    let text = """
+      channels: {ticks: topic}
+      rows: {mode: {by: id, states: [calm, wild], initial: calm}}
+      nodes:
+        web: {kind: client, do: [{call: shop}]}
+        shop:
+          do:
+            - choose: {a: [{compute: 1ms}], b: [{write: mode, to: wild}]}
+            - choose: {c: [{compute: 1ms}], d: [{publish: ticks}]}
+        echo: {trigger: ticks, do: [{read: mode, is: {wild: [{publish: ticks}]}}]}
+      """
+    let omissions = try [text, text.replacing("wild: [{publish: ticks}]", with: "wild: []")].map {
+      try search($0) { $0.skipsRaces = true }.tally.omissions
+    }
+    #expect(omissions.map { $0[.combinationWithoutFaults] + $0[.endlessPath] > 0 } == [true, false])
+  }
+
   @Test func `combinations of branches beyond the bound are counted`() throws {
     let steps = (1...9).map { "{choose: {a\($0): [{write: a\($0)}], b\($0): [{write: b\($0)}]}}" }
     let search = try search(Self.calls.replacing("{effect: charge}", with: steps.joined(separator: ", "))) {
@@ -116,7 +134,7 @@ struct OmissionTests {
         web: {kind: client, do: [{send: jobs}]}
         worker: {kind: function, latency: 40s, max_runtime: 30s, trigger: jobs, do: [{effect: mail}]}
       """)
-    #expect(search.isComplete && search.runs < 2 * search.selector.candidates.count)
+    #expect(search.isComplete && search.runs < 2 * search.offers.count)
     #expect(search.tally.omissions[.repeatedKill] > 100)
   }
 

@@ -48,6 +48,7 @@ struct FindingRefutation {
     // These only bound repetitions and combinations of faults. Any other heuristic skips single faults or paths.
     let harmless: [Omission] = [
       .laterAppend, .repeatedKill, .unpaired, .laterRepetition, .beforeRace, .sameRaces, .notReordered, .raceOrder,
+      .distantRequest,
     ]
     return search.faults > 0 && !report.isOpen && !search.isBounded
       && search.omissions.entries.allSatisfy { $0.reason.soundness == .exact || harmless.contains($0.reason) }

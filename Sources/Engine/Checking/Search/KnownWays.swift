@@ -1,3 +1,4 @@
+import LabEngine
 import Primitives
 public import Results
 
@@ -73,7 +74,7 @@ extension WayWitness {
   fileprivate var round: SearchRound {
     let holds = run.faults.count(where: \.isHold)
     if way.needsFault { return holds == 0 ? .longFaults : .racesAfterFaults }
-    if holds == 0 { return run.hasLaterRequest ? .simpleRaces : .noFault }
+    if holds == 0 { return run.distance == nil ? .noFault : .simpleRaces }
     return holds == 1 || holds == 2 && run.faults.count(where: \.isLateRequest) == 1 ? .simpleRaces : .deepRaces
   }
 }

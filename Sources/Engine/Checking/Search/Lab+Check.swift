@@ -16,7 +16,7 @@ public struct CheckOptions: Equatable, Sendable {
   public var rules: RuleOptions?
   /// How many faults at a time the systematic search tries: 0, 1 or 2.
   public var faults: Int
-  /// How many random schedules of faults are tried beside it.
+  /// How many random runs with several faults are made beside it.
   public var seeds: Int
   /// Whether every interleaving is explored, within bounds; with `faults` above 0 each path may have one crash.
   public var isExhaustive: Bool
@@ -26,8 +26,8 @@ public struct CheckOptions: Equatable, Sendable {
   /// representatives are tried (`FaultClasses`).
   public var mostActions = 50_000_000
   public var depth = SearchDepth.full
-  /// True for a verdict that somebody reads. A search that would pass then goes on with more races after a fault, and
-  /// with the random round. The trials of edits, tolerances and defaults are too many for that.
+  /// Whether a search that would pass goes on with more races after a fault, and with the random round. It is set for
+  /// the verdict that a command reports, and not for its many trials of edits, tolerances and defaults.
   public var isFinal = false
   /// As `SearchOptions.optionalRuns`; nil for its default.
   package var optionalRuns: Int?
@@ -73,6 +73,7 @@ public struct CheckOptions: Equatable, Sendable {
     search.isExhaustive = isExhaustive
     search.depth = depth
     search.deepensRaces = isFinal
+    search.mayAcceptFailures = notesWays
     search.optionalRuns = optionalRuns ?? search.optionalRuns
     search.stateLimit = stateLimit
     search.mostActions = mostActions

@@ -9,8 +9,7 @@ extension SearchSummary {
     _ progress: @escaping ProgressHandler
   ) -> SearchSlice {
     let hasEnded = slice.isComplete && (slice.rounds.stop ?? .depth) == .depth && !slice.isEndless
-    // With ways, a baseline may accept the failures, or `diff` may have them on both sides.
-    let mayPass = options.notesWays || slice.found.allSatisfy(\.violation.isDeclared)
+    let mayPass = options.search.mayAcceptFailures || slice.found.allSatisfy(\.violation.isDeclared)
     guard options.isFinal, options.faults > 0, options.onlySites == nil, !loaded.searchesForEvidence, hasEnded,
       mayPass
     else { return slice }

@@ -97,6 +97,14 @@ extension Lab {
 }
 
 extension RunSpecification {
+  /// The time between its requests, if they share fields and do not come right after each other.
+  package var distance: SimDuration? {
+    guard same?.isEmpty == false, let stated = load.flatMap({ try? GraphReader.decodeLoad($0).get() }) else {
+      return nil
+    }
+    return stated.isSpaced ? stated.every : nil
+  }
+
   package func load(in graph: Graph) -> Load {
     if let text = self.load, var stated = NamedLoad(written: text, same: same ?? []) {
       stated.starts = starts ?? []

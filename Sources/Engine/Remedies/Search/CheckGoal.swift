@@ -281,8 +281,9 @@ final class CheckGoal: Goal {
     Lab.check(draft.loaded, options(for: draft), regressions: request.savedRuns, crew: crew, progress: progress)
   }
 
+  /// The random round counts against no budget of runs, as in `check`. So `commit` knows of each stop.
   private var progress: ProgressHandler {
-    { [runs, pace] in pace(runs + max($0.runs, $0.tried)) }
+    { [runs, pace] in pace($0.part == .seeds ? runs : runs + max($0.runs, $0.tried)) }
   }
 
   /// Sets up the quick checks from the check of the original design.

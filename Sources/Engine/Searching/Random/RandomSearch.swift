@@ -2,6 +2,7 @@ import GraphNodes
 import LabEngine
 import Primitives
 import ProgressGraph
+import Properties
 import Results
 import Simulation
 
@@ -46,7 +47,7 @@ struct RandomSearch: Sendable {
   private static let runsPerBlock = 2_000
   /// The round has fewer runs if its worlds are longer than this on average.
   private static let stepsPerRun = 2_000
-  /// A run of the round is given up after so many steps more than ten times those of its world.
+  /// A run of the round that has broken nothing is given up after so many steps more than ten times those of its world.
   private static let stepsAfterFault = 20_000
 
   /// - Parameter usual: any load of the design.
@@ -204,14 +205,15 @@ struct RandomSearch: Sendable {
       var trail = cursor
       guard tally.isComplete, trail.include(site, usual.planner) else { continue }
       trail.finish(within: 10 * survey.steps + Self.stepsAfterFault, pace: pace)
+      if !trail.run.isComplete, trail.run.judgement.hasViolation { trail.finish(skipsLoops: true, pace: pace) }
       tally.isComplete = !trail.run.isStopped
       take(trail.run, in: world, number: survey.number, into: &tally)
     }
   }
 
+  /// Only a run that is judged counts.
   private func take(_ run: Execution, in world: World, number: Int, into tally: inout SearchTally) {
-    guard !run.isStopped else { return }
-    guard !run.hasPostponedRecovery, run.isComplete || purpose == .seeds else { return tally.countWithoutJudging() }
+    guard !run.isStopped, !run.hasPostponedRecovery, run.isComplete || purpose == .seeds else { return }
     let ranks = run.faults.indices.map { FaultMenu.Rank(.poison, $0, nth: tally.runs) }
     var judged = SearchTally.Run(
       run, faults: run.faults, ranks: ranks, seed: world.setup.seed, choices: run.simulator.forced, way: number)

@@ -87,7 +87,9 @@ final class LaterRequests {
     // They rank behind the other runs of their load.
     let paths = SearchTally.Place.pathsPerLoad
     let way = pair.number * paths + paths / 4 * 3 + base.way % paths
-    for distance in distances(after: alone, base, as: pair, pace: pace) {
+    let range = distances(after: alone, as: pair)
+    if range.upperBound > pair.longestDistance { tally.omissions.add(.distantRequest) }
+    for distance in distances(in: range, after: base, as: pair, pace: pace) {
       let setup = pair.setup.spaced(by: distance)
       var branches = BranchVariations(
         from: .init(choices: base.choices, holds: base.faults), keeping: alone.simulator.choiceCount)
@@ -103,19 +105,25 @@ final class LaterRequests {
     return tally
   }
 
-  /// Right after the first request has come to rest, after every deadline, and just before each. Shortest first.
-  private static func distances(after alone: Execution, _ base: SearchTally.Run, as pair: Pair, pace: () -> Pace)
-    -> [SimDuration]
-  {
-    let rest = alone.simulator.now - .start
+  /// From right after the first request has come to rest, until after every deadline.
+  private static func distances(after alone: Execution, as pair: Pair) -> ClosedRange<SimDuration> {
     func round(above length: SimDuration) -> SimDuration {
-      let distance = SimDuration.round(from: length, to: length.permille(1_250) + .milliseconds(1_100))
-      return min(distance, pair.longestDistance)
+      .round(from: length, to: length.permille(1_250) + .milliseconds(1_100))
     }
-    let nearest = round(above: rest)
+    let rest = alone.simulator.now - .start
+    let nearest = min(round(above: rest), TypedDuration.longest)
     // The recovery waits for the last request, and a PASS assumes that an operator acts in time.
-    let isLimited = alone.judgement.needsRecovery || !pair.setup.hasAgingState
-    let farthest = isLimited ? nearest : round(above: rest + pair.setup.menu.beyondAllDeadlines)
+    guard !alone.judgement.needsRecovery, pair.setup.hasAgingState else { return nearest...nearest }
+    let farthest = min(round(above: rest + pair.setup.menu.beyondAllDeadlines), TypedDuration.longest)
+    return nearest...max(nearest, farthest)
+  }
+
+  /// Both ends of the range, and the moment just before each deadline. Shortest first.
+  private static func distances(
+    in range: ClosedRange<SimDuration>, after base: SearchTally.Run, as pair: Pair, pace: () -> Pace
+  ) -> [SimDuration] {
+    let nearest = min(range.lowerBound, pair.longestDistance)
+    let farthest = min(range.upperBound, pair.longestDistance)
     var run = pair.setup.spaced(by: farthest).start(base.faults, base.choices)
     run.watchDeadlines()
     run.finish(after: .start + farthest, pace: pace)

@@ -20,7 +20,7 @@ final class PathFaults {
   var raceCandidates = RaceCandidates()
   /// The runs with a fault on the paths with `hasLateArrival`.
   var lateArrivalRuns = RaceCandidates()
-  /// Nil unless a second request is to follow the runs with a fault.
+  /// What the runs so far leave behind, with a fault or without. Nil unless a second request is to follow them.
   var ends: LaterRequests.Ends?
   /// Only of the races after a fault.
   private(set) var raceReport = RaceReport()
@@ -153,7 +153,7 @@ final class PathFaults {
     let runs = candidates.shortest
     if control.isWithinBounds { control.tally.omissions.add(.sameRaces, count: candidates.offered - runs.count) }
     let isShort = runs.map { SearchTally.Standing($0).cause <= .shortFault }
-    let share = hasFailed ? 0 : steps / max(1, isShort.count { $0 })
+    let share = hasFailed && !options.mayAcceptFailures ? 0 : steps / max(1, isShort.count { $0 })
     control.run(runs.count, of: setup) { index, _, progress -> (@Sendable () -> (SearchTally, Int?))? in
       { [budget = control.budget] in
         let bounds = RaceSearch.Bounds.withFault(runs: isShort[index] ? share / max(1, runs[index].steps) : 0)
@@ -163,7 +163,7 @@ final class PathFaults {
         return (result.tally, result.report.holds)
       }
     } receive: { _, holds in
-      raceReport.holdsAfterFault = [raceReport.holdsAfterFault, holds].compactMap(\.self).min()
+      raceReport.merge(RaceReport(holdsAfterFault: holds))
     }
   }
 }

@@ -29,8 +29,8 @@ final class PathSearch {
 
   let setup: RunSetup
   let faults: PathFaults
-  /// The length of the longest path; nil if none of them ends.
-  private(set) var longestPath: SimDuration?
+  /// False as long as no path ends.
+  private(set) var hasPath = false
   /// The sum of the lengths of the paths, to which the number of faults is roughly proportional.
   private(set) var size = 0
   /// As `BranchRun.retriedCall`, on the first path.
@@ -56,8 +56,6 @@ final class PathSearch {
   private var variations: [Variation] = []
   /// The answers that are still to come at other times, each with the choices of its run.
   private var answered: [(choices: ForcedChoices, step: StepID, ordinal: Int)] = []
-  /// What the runs without faults leave behind, if there are `laterRequests`.
-  private var ends = LaterRequests.Ends()
   private var nextNumber: Int
   private var finishedRaces = RaceReport()
   /// As `SearchTally.certain`, of the runs so far.
@@ -89,7 +87,7 @@ final class PathSearch {
     case .simpleRaces:
       for index in paths.indices { reorder(&paths[index], throughHolds: 1) }
       for path in paths where path.plan.holds.isEmpty { arrivals?.reorder(path.plan) }
-      laterRequests?.follow(ends)
+      sendLaterRequests()
     case .shortFaults:
       for path in paths { faults.tryShortFaults(on: path.plan, number: path.number) }
       followFaults()
@@ -124,6 +122,10 @@ final class PathSearch {
 
   private func followFaults() {
     faults.varyDecisions()
+    sendLaterRequests()
+  }
+
+  private func sendLaterRequests() {
     if let ends = faults.ends { laterRequests?.follow(ends) }
   }
 
@@ -194,8 +196,8 @@ final class PathSearch {
     }
     var path = Path(plan: plan, number: judged.way)
     reached.formUnion(result.reached.map(\.key))
-    if longestPath == nil { retriedCall = result.retriedCall }
-    longestPath = max(longestPath ?? .zero, run.simulator.now - .start)
+    if !hasPath { retriedCall = result.retriedCall }
+    hasPath = true
     size += run.simulator.steps
     arrivals?.coverage.merge(result.tally.coverage)
     guard !plan.isRace else { return path }
@@ -212,7 +214,7 @@ final class PathSearch {
     // The search of races has counted such a run.
     if !plan.isRace || !run.tally.isComplete { control.add(run.tally, of: setup) }
     if control.round == .noFault, plan.holds.isEmpty, let judged = run.judged {
-      if laterRequests != nil { ends.offer(judged, endOf: run.execution) }
+      faults.ends?.offer(judged, endOf: run.execution)
       if plan.choices.responseTimes.isEmpty { noteAnswers(in: run, plan.choices) }
     }
     let shown = Set(run.tally.found.map(\.thing))
@@ -263,7 +265,8 @@ final class PathSearch {
   }
 
   private func keep(_ result: BranchRun, of plan: BranchVariations.Plan) {
-    guard let judged = result.judged, result.execution.isComplete, !result.execution.isEndless else { return }
+    guard let judged = result.judged, result.execution.isComplete else { return }
+    guard !result.execution.isEndless else { return omitFaults(ofVariations: 1) }
     // A search with a bound on steps has no round left for another path.
     let canBePath = options.triesAdditions && (control.round == .noFault || options.mostSteps == .max)
     if canBePath, let first = result.reached.first(where: { !reached.contains($0.key) }) {
@@ -294,11 +297,13 @@ final class PathSearch {
       own.varyDecisions()
     }
     faults.raceCandidates = own.raceCandidates
-    if let ends = own.ends { laterRequests?.follow(ends) }
+    faults.ends = own.ends
+    sendLaterRequests()
   }
 
-  private func omitVariations() {
-    let count = exchange(&variations, with: []).count
+  private func omitVariations() { omitFaults(ofVariations: exchange(&variations, with: []).count) }
+
+  private func omitFaults(ofVariations count: Int) {
     if options.faults > 0, faults.share.hasRest { control.tally.omissions.add(.combinationWithoutFaults, count: count) }
   }
 

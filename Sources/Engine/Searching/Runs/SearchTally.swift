@@ -434,8 +434,6 @@ package struct SearchTally: Sendable {
     found[position].ending = former.ending
   }
 
-  mutating func countWithoutJudging() { runs += 1 }
-
   /// Counts a run, and keeps nothing of it but the violations that the file does not declare.
   mutating func takeFailures(of run: Run, sharing same: [NameID]?) {
     runs += 1

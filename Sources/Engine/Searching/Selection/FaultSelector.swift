@@ -32,7 +32,6 @@ struct FaultSelector {
   private let options: SearchOptions
   private let setup: RunSetup
   /// The distinct faults of all paths so far, before any was left out for its cost.
-  private(set) var candidates: [FaultSite] = []
   private var known: Set<Fault> = []
   /// Nil until a path of a section has been too expensive to repeat all its faults on other paths.
   private var history: FaultHistory?
@@ -62,7 +61,7 @@ struct FaultSelector {
         !actions.contains($0.action) && (!$0.isFromStart || known.contains($0.offer.fault))
       }
     }
-    candidates += selection.sites.filter { known.insert($0.offer.fault).inserted }
+    known.formUnion(selection.sites.lazy.map(\.offer.fault))
     if let scope = options.scope { narrow(&selection, to: scope, on: path) }
     if options.thinsRepeats {
       let kept = EqualAttempts.representatives(of: selection.sites, firstAccesses: path.firstAccesses)

@@ -1,3 +1,4 @@
+import LabEngine
 import Primitives
 import Results
 
@@ -22,7 +23,7 @@ enum Releases {
 
   /// The first release whose search makes this run; nil if that is not known.
   static func since(_ run: RunSpecification) -> String? {
-    if run.hasLaterRequest || !run.choices.responseTimes.isEmpty { return "0.7.0" }
+    if run.distance != nil || !run.choices.responseTimes.isEmpty { return "0.7.0" }
     return run.faults.contains(where: \.isLateRequest) ? "0.6.0" : nil
   }
 

@@ -120,7 +120,7 @@ struct CheckRows {
     if case let random = checked.compactMap(\.search?.randomRuns).reduce(0, +), random > 0 {
       parts.append("\(random) at random")
     }
-    parts += total("random schedule") { $0.search?.seeds }
+    parts += total("random run") { $0.search?.seeds }.map { "\($0) with up to four faults" }
     parts += total("state") { $0.search?.interleavings?.distinctStates }.map { "the interleavings of \($0)" }
     return enumerated(parts) + (report.logs == .ideal ? ", on ideal logs" : "") + " (seed \(report.seed))"
   }

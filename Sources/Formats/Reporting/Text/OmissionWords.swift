@@ -12,6 +12,7 @@ extension Omissions.Entry {
       case .branchCombination: ("combination", "of branches that were each taken on another path")
       case .combinationWithoutFaults: ("combination", "of branches run only without faults")
       case .startCombination: ("group", "of entry points not started together")
+      case .distantRequest: ("later request", "after a stream window or a timer's second firing")
       case .repeatedKill: ("outage length", "between the first and last kill at `max_runtime`")
       case .unpaired: ("long outage", "not combined with a second fault")
       case .notReordered: ("run", "with two faults, without an end or out of range, not reordered")

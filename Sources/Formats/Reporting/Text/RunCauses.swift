@@ -1,4 +1,5 @@
 import Explaining
+import LabEngine
 import Primitives
 import ProgressGraph
 public import Results
@@ -46,6 +47,6 @@ extension ViolationReport {
     if same.isEmpty { return "with a single request" }
     let fields = enumerated(same.map { "`\(clipped($0))`" })
     guard let distance = RunSpecification(self).distance else { return "the requests share only \(fields)" }
-    return "the requests share \(fields), and come \(distance) apart"
+    return "the requests share \(fields), and come \(distance.exact) apart"
   }
 }

@@ -20,17 +20,16 @@ import Testing
   private static let stockOfTwo: UInt64 = 110
 
   @Test func `remedies keep what a random design does`() {
-    let seeds = Sweep.designs(Sweep.isComplete ? 560 : 200, small: 3).filter { $0 != Self.stockOfTwo }
+    let seeds = Sweep.designs(Sweep.isComplete ? 560 : 200, small: 3)
     audit(seeds.map { ("seed \($0)", RandomFirstDraft.text(seed: $0)) }, "random designs", minimumPercent: 60)
   }
 
-  /// Only a repeat sells the stock out, so `work: idempotent` leaves the refusal unreached. A whole search says so.
-  @Test func `a search for fixes that reaches its bound declares the steps that are no longer reached`() {
-    withKnownIssue {
-      audit([("stock of two", RandomFirstDraft.text(seed: Self.stockOfTwo))], "stock of two", minimumPercent: 100)
-    } matching: {
-      $0.comments.contains { $0.rawValue.contains("unreachableStep `stop refused`") }
-    }
+  /// Only a repeat sells the stock out, so `work: idempotent` leaves the refusal unreached.
+  @Test func `the random round does not use up the budget of a search for fixes`() throws {
+    let loaded = load(RandomFirstDraft.text(seed: Self.stockOfTwo))
+    let fix = try #require(plan(loaded, mostRuns: 2 * Self.mostRuns).fixes.first)
+    #expect(fix.behaviorChanges.flatMap(\.lostSteps).count == 1)
+    audit([("stock of two", RandomFirstDraft.text(seed: Self.stockOfTwo))], "stock of two", minimumPercent: 100)
   }
 
   @Test func `a coupon whose first use is declined is still debited only once`() throws {

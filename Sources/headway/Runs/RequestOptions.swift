@@ -6,7 +6,7 @@ import Text
 
 /// The `--same`, `--start` and `--takes` options: the fields that have one value in all requests of a run, where they
 /// enter, and when a person answers them.
-struct SharingOption: ParsableArguments {
+struct RequestOptions: ParsableArguments {
   @Option(help: ArgumentHelp("Let the requests share this field, and no other. Repeatable.", valueName: "field"))
   var same: [String] = []
 
@@ -19,6 +19,8 @@ struct SharingOption: ParsableArguments {
   var takes: [ForcedChoices.ResponseTime] = []
 
   var isEmpty: Bool { same.isEmpty && start.isEmpty && takes.isEmpty }
+
+  mutating func removeAll() { (same, start, takes) = ([], [], []) }
 }
 
 extension ForcedChoices.ResponseTime {
@@ -31,7 +33,7 @@ extension ForcedChoices.ResponseTime {
 }
 
 extension RunPlan {
-  func applying(_ option: SharingOption, in graph: Graph) throws(CommandFailure) -> RunPlan {
+  func applying(_ option: RequestOptions, in graph: Graph) throws(CommandFailure) -> RunPlan {
     var plan = try sharing(option.same, startingAt: option.start, in: graph)
     for time in option.takes { try plan.answer(after: time, in: graph) }
     return plan

@@ -108,11 +108,11 @@ import Testing
     #expect((search["violations"] as? [[String: Any]])?.first?["code"] as? String == "STATE")
   }
 
-  @Test(arguments: [("later-request-and-a-plain-timer", true), ("later-request-after-a-crash", false)])
+  @Test(arguments: [("later-request-beside-a-window", true), ("later-request-and-a-plain-timer", false)])
   func aReportNamesItsBoundOnALaterRequest(name: String, isBounded: Bool) throws {
     try copy(name)
     let words = try run("check a.yaml").output.split(whereSeparator: \.isWhitespace).joined(separator: " ")
-    #expect(words.contains("a second request after a stream window") == isBounded, "\(words)")
+    #expect(words.contains("a second request after the window") == isBounded, "\(words)")
   }
 
   /// Method: the printer gets an effect that a crash repeats, so that the load fails before its races are searched.

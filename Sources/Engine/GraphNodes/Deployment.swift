@@ -166,6 +166,8 @@ public final class Deployment: Sendable {
     times == responseTimes ? self : Deployment(self, sharing: [], isMeasured: isMeasured, responseTimes: times)
   }
 
+  var hasResponseTimes: Bool { !responseTimes.isEmpty }
+
   public func responseTime(at step: StepID) -> SimDuration { responseTimes[step] ?? graph.responseTime(at: step) }
 
   public var sharedFields: [NameID] { isShared.indices.filter { isShared[$0] }.map { NameID($0) } }

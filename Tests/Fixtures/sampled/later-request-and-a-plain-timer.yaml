@@ -1,5 +1,5 @@
 # check: PASS
-# The timer fires twice in a run of two requests, and a later request must not come after that.
+# The timer fires twice for two requests that overlap, and goes on firing for one that comes later.
 rows:
   cache: {by: user_id, states: [warm], expires: 1h}
   flag: {by: user_id, states: [dirty, clean], initial: clean}

@@ -45,7 +45,8 @@ struct FindingRefutation {
   // MARK: Coverage
 
   private var isSearchWhole: Bool {
-    // These only bound repetitions and combinations of faults. Any other heuristic skips single faults or paths.
+    // These only bound repetitions, combinations of faults and how late a request comes. Any other heuristic skips
+    // single faults or paths.
     let harmless: [Omission] = [
       .laterAppend, .repeatedKill, .unpaired, .laterRepetition, .beforeRace, .sameRaces, .notReordered, .raceOrder,
       .distantRequest,

@@ -1,7 +1,7 @@
 package import Primitives
 package import ProgressGraph
 
-/// A timer whose firings scan rows or branch on them, directly or through calls and messages.
+/// A timer whose firings scan rows, branch on them or set their state, directly or through calls and messages.
 package struct Poller: Sendable {
   package let handler: HandlerID
   /// Nil unless all its steps are scans, so that a firing without a match does nothing.
@@ -9,6 +9,8 @@ package struct Poller: Sendable {
   package let leadsToScan: Bool
   /// The fields of the rows that it branches on. A firing meets other work only if the load shares one of them.
   package let fields: [NameID]
+  /// The fields of the rows whose state it sets. Empty if it moves a counter, which each further firing would change.
+  let setFields: [NameID]
 
   static func all(in index: GraphIndex) -> [Poller] {
     let graph = index.graph
@@ -31,13 +33,26 @@ package struct Poller: Sendable {
     scans = own.allSatisfy(\.isScan) ? own.compactMap(\.row) : nil
     leadsToScan = steps.contains(where: \.isScan)
     fields = tests.compactMap(\.row?.field)
-    guard leadsToScan || !fields.isEmpty else { return nil }
+    let writes = steps.filter(\.writesRow).compactMap(\.row)
+    let movesCounter = writes.contains { if case .add = $0.change { true } else { false } }
+    setFields = movesCounter ? [] : writes.map(\.field)
+    guard leadsToScan || !fields.isEmpty || !setFields.isEmpty else { return nil }
   }
 }
 
 extension Deployment {
   /// The timers that keep firing under this deployment's load.
-  package var pollers: [Poller] {
-    sharedRows.pollers.filter { $0.leadsToScan || $0.fields.contains { isShared[$0.index] } }
+  package var pollers: [Poller] { sharedRows.pollers.filter(polls) }
+
+  /// Adds the timers that only set rows, if a request or an answer can come after their one firing for each request.
+  package func pollers(under load: Load) -> [Poller] {
+    sharedRows.pollers.filter { poller in
+      guard !polls(poller) else { return true }
+      let periods = graph[poller.handler].triggers.compactMap(\.period)
+      let isOutlasted = hasResponseTimes || load.isSpaced && periods.allSatisfy { $0 < load.every }
+      return isOutlasted && poller.setFields.contains { isShared[$0.index] }
+    }
   }
+
+  private func polls(_ poller: Poller) -> Bool { poller.leadsToScan || poller.fields.contains { isShared[$0.index] } }
 }

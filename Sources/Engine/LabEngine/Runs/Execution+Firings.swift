@@ -71,7 +71,7 @@ struct SweepSchedule: Sendable {
   }
 
   init?(_ deployment: Deployment, load: Load) {
-    guard let policy = Sweeps(deployment) else { return nil }
+    guard let policy = Sweeps(deployment.pollers(under: load), in: deployment) else { return nil }
     self.policy = policy
     scheduled = Array(repeating: 0, count: deployment.graph.handlers.count)
     for (_, firing) in TimerSchedule(deployment.graph, load: load).firings { scheduled[firing.handler.index] += 1 }

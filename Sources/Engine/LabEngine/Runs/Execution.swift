@@ -187,13 +187,10 @@ package struct Execution: Sendable {
 
   /// Work that only waits for a timer is not stuck, however far a fault or a repeat has put that off.
   private mutating func awaitTimer() -> Bool {
-    guard deployment.graph.steps.contains(where: { $0.verb.category == .wait || $0.within != nil }) else {
-      return false
-    }
+    guard horizon.hasTimersToAwait else { return false }
     for next in simulator.upcoming {
-      guard case .fire(let machine, .node(let timer)) = next.action, let node = simulator.cluster[machine].machine.node
-      else { continue }
-      if horizon.awaitTimer(timer, of: node, at: next.instant) { return true }
+      guard case .fire(let machine, let timer) = next.action else { continue }
+      if horizon.awaitTimer(timer, of: machine, simulator.cluster[machine].machine, at: next.instant) { return true }
     }
     return false
   }

@@ -90,21 +90,35 @@ struct Horizon: Sendable {
 
   mutating func postpone(until instant: SimInstant) { start = max(start, instant) }
 
-  /// Moves the horizon behind the pending timer of a wait or a `within`, and returns false if it stays. A timer that is
-  /// much shorter than the horizon has had time enough, and belongs to work that goes round in circles.
-  mutating func awaitTimer(_ timer: NodeTimer, of node: NodeMachine, at instant: SimInstant) -> Bool {
-    let limit =
-      if case .within = timer {
-        graph.steps.compactMap(\.within?.finite).max()
-      } else {
-        node.wait(endedBy: timer).flatMap(longestWait)
-      }
-    guard timersToAwait > 0, let limit, limit.microseconds > length.microseconds / 100 else { return false }
+  var hasTimersToAwait: Bool {
+    hasDeadlines || isAwaited(longestTimeout) || graph.steps.contains { $0.verb.category == .wait }
+  }
+
+  /// Moves the horizon behind the pending timer of a wait, a `within` or a timeout, and returns false if it stays.
+  mutating func awaitTimer(_ timer: LabTimer, of id: MachineID, _ machine: LabMachine, at instant: SimInstant) -> Bool {
+    guard timersToAwait > 0, isAwaited(longestLength(of: timer, of: id, machine)) else { return false }
     timersToAwait -= 1
     // Only a little behind it, or endless work would get a whole horizon for each timer, and outlive its retention.
     postpone(until: instant + SimDuration(microseconds: length.microseconds / 24 - length.microseconds))
     return true
   }
+
+  /// A timer that is much shorter than the horizon has had time enough, and belongs to work that goes round in circles.
+  private func isAwaited(_ timer: SimDuration?) -> Bool { (timer ?? .zero).microseconds > length.microseconds / 100 }
+
+  private func longestLength(of timer: LabTimer, of id: MachineID, _ machine: LabMachine) -> SimDuration? {
+    if case .broker(.lease) = timer {
+      // The engine holds a reliable call under a lease as long as its timeout.
+      return deployment.engine.map { deployment.brokers[$0.index] } == id ? longestTimeout : nil
+    }
+    guard case .node(let own) = timer else { return nil }
+    if case .within = own { return graph.steps.compactMap(\.within?.finite).max() }
+    if case .timeout = own { return longestTimeout }
+    if case .deadline = own { return longestTimeout }
+    return machine.node?.wait(endedBy: own).flatMap(longestWait)
+  }
+
+  private var longestTimeout: SimDuration? { graph.stepIDs.map(attemptTimeout).max() }
 
   /// A fault that strikes at a step is not known before, and may fail an attempt whose long backoff is already set.
   @inline(__always)

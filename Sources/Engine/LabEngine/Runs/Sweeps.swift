@@ -3,7 +3,8 @@ package import MachineContract
 package import Primitives
 import ProgressGraph
 
-/// Decides how long the timers that read or scan rows keep firing (docs/decisions/rows.md#drivers-repeat-the-timers).
+/// Decides how long the timers that read or scan rows keep firing
+/// (Sources/Engine/GraphNodes/README.md#drivers-repeat-the-timers).
 ///
 /// A firing that changes nothing and meets no failure would be repeated exactly, so a timer fires again only after a
 /// change or a failure. Its budget is renewed by news, of which a run has a finite amount.
@@ -39,9 +40,9 @@ package struct Sweeps: Sendable {
   /// For how many of `SharedRows.memories` the scans have waited since the last news.
   private var waits = 0
 
-  /// Nil if no timer reads or scans a row that it shares with other work.
-  package init?(_ deployment: Deployment) {
-    timers = deployment.pollers.map { Timer(poller: $0) }
+  /// Nil without any of these timers.
+  package init?(_ pollers: [Poller], in deployment: Deployment) {
+    timers = pollers.map { Timer(poller: $0) }
     guard !timers.isEmpty else { return nil }
     self.deployment = deployment
   }

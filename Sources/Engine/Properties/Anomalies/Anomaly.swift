@@ -57,7 +57,7 @@ public enum AnomalySubject: Hashable, Sendable {
   }
 }
 
-/// One thing that went wrong with work (docs/semantics.md#anomaly-codes).
+/// One thing that went wrong with work (docs/glossary.md#anomaly-codes).
 public struct Anomaly: Equatable, Sendable {
   public var code: AnomalyCode
   public var subject: AnomalySubject
@@ -266,6 +266,17 @@ public struct Judgement: Equatable, Sendable {
 
   /// True if there is any violation, with or without an excuse.
   package var hasViolation: Bool { expectations.contains { !$0.violatedBy.isEmpty || !$0.excuses.isEmpty } }
+
+  /// Drops all but the effects and decisions that were repeated before the recovery. No operator can take those back.
+  package mutating func keepOnlyRepeats() {
+    func isRepeat(_ anomaly: Anomaly) -> Bool { [.dup, .diverge].contains(anomaly.code) && anomaly.recovery == nil }
+    anomalies = anomalies.filter(isRepeat)
+    expectations = expectations.map { result in
+      let repeats = result.violatedBy.filter { $0.anomaly.map(isRepeat) == true }
+      return ExpectationResult(expectation: result.expectation, violatedBy: repeats)
+    }
+    (failures, requests, unlisted) = ([], [], [])
+  }
 
   public var excused: [ExcusedViolation] {
     expectations.flatMap { result in

@@ -4,8 +4,7 @@ import ProgressGraph
 
 /// How far apart the requests of a load may come in a search.
 ///
-/// Some request is too late for any window of a stream job, so that is left to the faults. And a timer that does not
-/// depend on its rows fires only once for each request, so a request that uses those rows must come before the last.
+/// Some request is too late for any window of a stream job, so that is left to the faults.
 struct DistanceLimits: Sendable {
   /// Indexed like `Workflow.entryPoints`.
   private let ofEntryPoints: [SimDuration]
@@ -19,16 +18,10 @@ struct DistanceLimits: Sendable {
       let reached = Set(flow.reached(from: handlers.map(\.index)))
       return graph.steps.filter { $0.row != nil && reached.contains($0.handler.index) }
     }
-    let pollers = deployment.sharing(graph.shareableFields).pollers.map(\.handler)
-    let timers = graph.handlerIDs.filter { graph[$0].isFiredByTimer && !pollers.contains($0) }.map {
-      (period: graph[$0].triggers.compactMap(\.period).min(), rows: steps(from: [$0]).compactMap(\.rowName))
-    }
     func limit(of steps: [Step]) -> SimDuration {
       let windows = steps.compactMap(\.row?.declared).filter { graph.storage(ofRow: $0) == .job }
         .compactMap { graph.rows[$0].expires?.permille(500) }
-      let rows = steps.compactMap(\.rowName)
-      let firings = timers.filter { $0.rows.contains(where: rows.contains) }.compactMap { $0.period?.permille(1_500) }
-      return (windows + firings).min().map { .milliseconds($0.microseconds / 1_000) } ?? TypedDuration.longest
+      return windows.min().map { .milliseconds($0.microseconds / 1_000) } ?? TypedDuration.longest
     }
     let limits = graph.workflow.entryPoints.map { limit(of: steps(from: index.handlers(of: $0))) }
     ofEntryPoints = limits

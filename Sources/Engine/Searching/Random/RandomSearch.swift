@@ -6,7 +6,8 @@ import Properties
 import Results
 import Simulation
 
-/// Makes random runs: the round before a PASS, and those of `--seeds` (docs/search.md#the-random-round).
+/// Makes random runs: the round before a PASS, and those of `--seeds`
+/// (Sources/Engine/Searching/README.md#the-random-round).
 ///
 /// All worlds first run without faults, in every shard. The faults are then dealt out, most of them to the worlds that
 /// reach rare steps, and each shard runs those of its share of the worlds.
@@ -213,11 +214,12 @@ struct RandomSearch: Sendable {
 
   /// Only a run that is judged counts.
   private func take(_ run: Execution, in world: World, number: Int, into tally: inout SearchTally) {
-    guard !run.isStopped, !run.hasPostponedRecovery, run.isComplete || purpose == .seeds else { return }
+    guard !run.isStopped, run.isComplete || purpose == .seeds else { return }
     let ranks = run.faults.indices.map { FaultMenu.Rank(.poison, $0, nth: tally.runs) }
     var judged = SearchTally.Run(
       run, faults: run.faults, ranks: ranks, seed: world.setup.seed, choices: run.simulator.forced, way: number)
     judged.isRandom = true
+    judged.discountPostponedRecovery(of: run)
     guard purpose == .seeds else { return tally.takeFailures(of: judged, sharing: world.setup.same) }
     var own = usual.blankTally
     own.note(state: run.stateHash)
@@ -225,9 +227,4 @@ struct RandomSearch: Sendable {
     own.take(judged)
     tally.merge(own, sharing: world.setup.same)
   }
-}
-
-extension Execution {
-  /// True if parked work had to wait long for a later request. A PASS assumes that an operator acts in time.
-  var hasPostponedRecovery: Bool { recoveryStep != nil && load.isSpaced && load.every > .seconds(60) }
 }

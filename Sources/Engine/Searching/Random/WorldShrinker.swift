@@ -69,9 +69,10 @@ struct WorldShrinker {
     let setup = setup(of: plan)
     var run = setup.start(plan.faults, plan.choices)
     run.finishSkippingLoops(pace: pace)
-    guard !run.isStopped, !run.hasPostponedRecovery else { return nil }
+    guard !run.isStopped else { return nil }
     var judged = SearchTally.Run(run, faults: plan.faults, ranks: [], seed: plan.seed, choices: plan.choices, way: 0)
     judged.isRandom = true
+    judged.discountPostponedRecovery(of: run)
     return SearchTally.findings(in: judged).first { $0.thing == thing }?.sharing(setup.same)
   }
 

@@ -6,7 +6,7 @@ import Properties
 import Results
 import Simulation
 
-/// Sends a second request after the runs of a single one (docs/search.md#a-later-request).
+/// Sends a second request after the runs of a single one (Sources/Engine/Searching/README.md#a-later-request).
 ///
 /// The requests of a usual load overlap, so none of them meets what another has left behind: a claim that was rolled
 /// back, or a lock that has expired. The load of such a run is one of those, with its requests further apart.
@@ -91,8 +91,9 @@ final class LaterRequests {
     if range.upperBound > pair.longestDistance { tally.omissions.add(.distantRequest) }
     for distance in distances(in: range, after: base, as: pair, pace: pace) {
       let setup = pair.setup.spaced(by: distance)
-      var branches = BranchVariations(
-        from: .init(choices: base.choices, holds: base.faults), keeping: alone.simulator.choiceCount)
+      let first = BranchVariations.Plan(
+        choices: base.choices, holds: base.faults, hasIdleTime: distance > range.lowerBound)
+      var branches = BranchVariations(from: first, keeping: alone.simulator.choiceCount)
       var combinations = 0
       while tally.isComplete {
         if branches.remaining == 0 { combinations += 1 }
@@ -112,8 +113,7 @@ final class LaterRequests {
     }
     let rest = alone.simulator.now - .start
     let nearest = min(round(above: rest), TypedDuration.longest)
-    // The recovery waits for the last request, and a PASS assumes that an operator acts in time.
-    guard !alone.judgement.needsRecovery, pair.setup.hasAgingState else { return nearest...nearest }
+    guard pair.setup.hasAgingState else { return nearest...nearest }
     let farthest = min(round(above: rest + pair.setup.menu.beyondAllDeadlines), TypedDuration.longest)
     return nearest...max(nearest, farthest)
   }

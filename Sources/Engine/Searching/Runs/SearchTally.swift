@@ -509,6 +509,12 @@ extension SearchTally.Run {
       way: way, starts: run.load.starts, load: run.load.isSpaced ? run.load.written : nil)
     isRaceOfLoad = run.isRaceOfLoad
   }
+
+  /// The recovery waits for the last request, and a PASS assumes that an operator acts in time. So if parked work had
+  /// to wait long, only repeats count.
+  mutating func discountPostponedRecovery(of run: Execution) {
+    if run.recoveryStep != nil, run.load.isSpaced, run.load.every > .seconds(60) { judgement.keepOnlyRepeats() }
+  }
 }
 
 extension SearchTally.Place {

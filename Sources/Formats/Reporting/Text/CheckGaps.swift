@@ -50,7 +50,7 @@ extension GraphReport {
     add(.branchCombination) { "\(counted($0, "combination")) of branches" }
     add(.combinationWithoutFaults) { "faults in \(counted($0, "combination")) of branches" }
     add(.startCombination) { "\(counted($0, "group")) of entry points started together" }
-    add(.distantRequest) { _ in "a second request after a stream window or a timer's second firing" }
+    add(.distantRequest) { _ in "a second request after the window of a stream job" }
     add(.equalAttempt) { "\(counted($0, "fault")) in attempts or firings like earlier ones (--every-fault)" }
     add(.counterValue) { _ in "some races while a counter is far from its thresholds (--every-fault)" }
     if search.represented > 0 {

@@ -1,4 +1,4 @@
-"""Generates the table of docs/ablations.md from Scripts/protocols.txt. Called by `check-docs`."""
+"""Generates the table that ends Sources/Logs/README.md from Scripts/protocols.txt. Called by `check-docs`."""
 
 import functools
 import re
@@ -35,13 +35,13 @@ def rows() -> Iterator[str]:
 
 
 def main() -> None:
-    page = ROOT / "docs/ablations.md"
+    page = ROOT / "Sources/Logs/README.md"
     stored = page.read_text(encoding="utf-8")
     generated = stored.partition(HEADER)[0] + HEADER + "".join(rows())
     if sys.argv[1:] == ["--accept"]:
         page.write_text(generated, encoding="utf-8")
     elif generated != stored:
-        sys.exit("FAIL  the table is out of date; type: Scripts/check-docs --accept docs/ablations.md")
+        sys.exit("FAIL  the table is out of date; type: Scripts/check-docs --accept Sources/Logs/README.md")
 
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-"""Turns the effects of a real run and the server's final state into anomaly codes, as docs/semantics.md has them."""
+"""Turns the effects of a real run and the server's final state into anomaly codes, as docs/glossary.md has them."""
 
 from collections import Counter
 from collections.abc import Iterable, Mapping

@@ -18,7 +18,7 @@ CLIENTS = ("a", "b")
 # A `tx` that has the first in the design runs under each. One that has another keeps it.
 LEVELS = ("read_committed", "repeatable_read", "serializable")
 
-# The keys `a`, `b` and `rows`; docs/conformance.md describes them.
+# The keys `a`, `b` and `rows`; Tests/Conformance/README.md describes them.
 Outcome = dict[str, Any]
 Result = TypeVar("Result")
 

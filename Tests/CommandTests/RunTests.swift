@@ -1,8 +1,8 @@
 import Foundation
 import Testing
 
-/// Method: runs of the twelve-line design as the real program, compared with what docs/failure-tables.md predicts, with
-/// each other, and with their replays.
+/// Method: runs of the twelve-line design as the real program, compared with what Tests/Engine/failure-tables.md
+/// predicts, with each other, and with their replays.
 @Suite struct RunTests {
   private let crash = "{crash: pay, after: work}"
 

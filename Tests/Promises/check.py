@@ -3,6 +3,7 @@
 import argparse
 import pathlib
 import shutil
+import subprocess
 import sys
 import tempfile
 import traceback
@@ -15,6 +16,7 @@ import json_fields
 from program import Program
 
 HERE = pathlib.Path(__file__).parent
+ROOT = HERE.resolve().parents[1]
 PROBES = command_line.PROBES + json_fields.PROBES + input_files.PROBES + infrastructure.PROBES + environment.PROBES
 # Standard keys of the lab that do something else now. No file is written against one, and a setting gives it back.
 MOVED_KEYS = {"key zoom_in =": "key side_by_side ="}
@@ -34,9 +36,18 @@ def take_inventory(executable):
     return entries, is_whole
 
 
+def check_page(entries, accept):
+    """Whether docs/json.md has the fields of this inventory."""
+    command = [sys.executable, "-B", ROOT / "Scripts/checks/json_page.py", ROOT / "docs/json.md"]
+    command += ["--accept"] if accept else []
+    return subprocess.run(command, input="\n".join(entries), encoding="utf-8").returncode == 0
+
+
 def main():
     parser = argparse.ArgumentParser()
-    parser.add_argument("--list", action="store_true")
+    mode = parser.add_mutually_exclusive_group()
+    mode.add_argument("--list", action="store_true")
+    mode.add_argument("--accept", action="store_true")
     parser.add_argument("program", type=pathlib.Path)
     arguments = parser.parse_args()
     entries, is_whole = take_inventory(arguments.program.resolve())
@@ -52,7 +63,7 @@ def main():
     for entry in gone:
         print(f"FAIL  promised by {promised[entry]}, and gone: {entry}")
     print(f"promises: {len(promised) - len(gone) - len(moved)} kept, {len(moved)} moved, {len(gone)} broken")
-    return is_whole and promised and not gone
+    return is_whole and check_page(entries, arguments.accept) and promised and not gone
 
 
 sys.exit(0 if main() else 1)

@@ -5,6 +5,7 @@ The commands are chosen so that each field that is only sometimes there shows at
 
 import json
 import re
+import textwrap
 
 BROKEN_RAFT = "log raft --elections 2 --unsynced-crashes 1 --weaken persist_vote=off"
 
@@ -211,6 +212,83 @@ def edges(program):
     yield from printed(program, "edge", *lines, option="--logs ideal --format json")
 
 
+def rare_fields(program):
+    """Each design shows a field that no other probe does."""
+    designs = {
+        "both.yaml": """
+            channels: {mails: {kind: queue, dlq: true}, parcels: {kind: queue, dlq: true}}
+            nodes:
+              web: {kind: client, do: [{send: mails}, {send: parcels}]}
+              mailer: {trigger: mails, do: [{effect: email}]}
+              packer: {trigger: parcels, do: [{effect: parcel}]}
+            """,
+        "film.yaml": """
+            rows: {film: {by: id, states: [queued, ready], initial: queued}}
+            nodes:
+              web: {kind: client, do: [{call: studio, key: id}]}
+              studio: {work: durable, do: [{reply: ok}, {call: encoder, retry: 0}, {write: film, to: ready}]}
+              encoder: {do: [{effect: encode, key: id}]}
+            expect: {ends: {film: [ready]}, eventually: [encode]}
+            """,
+        "flow.yaml": """
+            nodes:
+              web: {kind: client, do: [{call: flow}]}
+              flow: {work: durable, do: [{reply: ok}, {call: pay, retry: 0}]}
+              pay: {do: [{effect: charge}]}
+            expect: {eventually: [charge]}
+            """,
+        "slow.yaml": """
+            rows: {quote: {by: id, states: [valid], expires: 2h}}
+            nodes:
+              web: {kind: client, do: [{call: flow, key: id}]}
+              flow:
+                work: durable
+                do: [{write: quote, to: valid}, {reply: ok}, {wait: approved, from: outside}, {effect: trade, key: id}]
+            workflow: {unique: [id]}
+            max_outage: 10m
+            expect: {implies: [{if: trade, then: {quote: valid}, always: true}]}
+            """,
+        "crowd.yaml": """
+            channels: {jobs: {kind: queue, max_waiting: 5, overflow: drop_oldest, dlq: true}}
+            nodes:
+              web: {kind: client, do: [{send: jobs}]}
+              worker: {trigger: jobs, do: [{effect: charge, key: id}]}
+            expect: {rides_out: {worker: 1m}}
+            scenarios: {steady: {load: 1/s for 10s}}
+            """,
+        "jitter.yaml": """
+            nodes:
+              web: {kind: client, do: [{call: pay, retry: 30, backoff: 10s, max_backoff: 1m, jitter: full}]}
+              pay: {do: [{effect: charge, key: id}]}
+            expect: {rides_out: {pay: 2m}}
+            """,
+        "fallback.yaml": """
+            nodes:
+              web: {kind: client, do: [{call: pay, on_error: [{effect: invoice, key: id}]}]}
+              pay: {do: [{choose: {fine: [{effect: charge, key: id}], declined: [{fail: Declined}]}}]}
+            """,
+        "prepaid.yaml": """
+            nodes:
+              web: {kind: client, do: [{call: pay}, {effect: parcel, key: id}]}
+              pay: {do: [{effect: charge, key: id}]}
+            expect: {all_or_none: [], implies: [{if: parcel, then: charge, always: true}]}
+            """,
+    }
+    for name, text in designs.items():
+        program.write(name, textwrap.dedent(text))
+    option = "--logs ideal --format json"
+    yield from printed(
+        program,
+        "report",
+        "run both.yaml --fault '{poison: mailer/email}' --fault '{poison: packer/parcel}'",
+        "run flow.yaml --fault '{drop: flow -> pay}'",
+        "check film.yaml slow.yaml crowd.yaml jitter.yaml",
+        option=option,
+    )
+    lines = (f"compare {name} --edge 'web -> pay'" for name in ("fallback.yaml", "prepaid.yaml"))
+    yield from printed(program, "edge", *lines, option=option)
+
+
 def scores(program):
     program.run("learn charge-twice --plain", typed="fault {drop: orders -> shop}\ngo end\nquit\n")
     yield from printed(program, "lessons", "learn --list")
@@ -254,4 +332,4 @@ def logs(program):
 
 
 PROBES = [reports, analyses, remedies, load, large_designs, recordings, exports, races, rows, spans, logs]
-PROBES += [results, edges, scores, workflows, ways]
+PROBES += [results, edges, scores, workflows, ways, rare_fields]

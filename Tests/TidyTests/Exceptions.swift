@@ -30,10 +30,10 @@ struct TidyException: Sendable {
       because: "its memos grow only while no other thread is at work"),
     TidyException(
       rule: "no-unsafe-sharing", path: "Sources/Kernel/ClusterModel/SlotTable.swift", count: 1,
-      because: "copies of a cluster share slots; only a sole owner writes to one (docs/decisions/kernel.md)"),
+      because: "copies of a cluster share slots; only a sole owner writes to one (Sources/Kernel/README.md)"),
     TidyException(
       rule: "no-unsafe-sharing", path: "Sources/Logs/LogContract/Erased.swift", count: 2,
-      because: "copies of a value share a box; only a sole owner writes to one (docs/decisions/logs.md)"),
+      because: "copies of a value share a box; only a sole owner writes to one (Sources/Logs/README.md)"),
     TidyException(
       rule: "no-unsafe-sharing", path: "Sources/Engine/GraphNodes/Node/NodeMachine.swift", count: 1,
       because: "`CopyOnWrite` clones a shared node before it is written"),

@@ -1,7 +1,8 @@
 public import Primitives
 import ProgressGraph
 
-/// The channels whose lost messages a sweep is certain to send again (docs/rows.md#what-a-sweep-answers).
+/// The channels whose lost messages a sweep is certain to send again
+/// (Tests/Engine/LabEngineTests/README.md#what-a-sweep-answers).
 ///
 /// Each message of such a channel stands for a row, which a timer selects until the channel's one reader has done its
 /// work. So the row is the reliable trigger, and the message only makes it faster.

@@ -5,7 +5,7 @@ import Primitives
 public import ProgressGraph
 
 /// A design imported from infrastructure files, with the origin of each value. Rules that have a variant for cloud
-/// platforms take it as input (docs/repositories-reference.md#what-is-reported).
+/// platforms take it as input (Sources/Design/Infrastructure/README.md#grades-without-expect).
 public struct ImportedDesign {
   let design: Design
   let sources: SourceMap

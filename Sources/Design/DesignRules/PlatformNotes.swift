@@ -4,7 +4,7 @@ import Primitives
 import ProgressGraph
 
 /// Notes (HW907) on settings that may be wrong, depending on unstated requirements
-/// (docs/repositories-reference.md#notes).
+/// (docs/repositories.md#from-a-template-to-a-finding).
 extension ImportedDesign {
   /// The notes on doubtful settings; empty if an overlay file states requirements, which are then checked instead.
   public var notes: [Finding] {

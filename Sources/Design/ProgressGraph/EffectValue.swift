@@ -1,7 +1,7 @@
 public import Primitives
 
-/// The field to whose value an effect belongs (docs/judge.md#the-value-of-an-effect). One without it belongs to its
-/// request.
+/// The field to whose value an effect belongs (Tests/Engine/OutcomeTests/README.md#the-value-of-an-effect). One without
+/// it belongs to its request.
 public struct EffectValue: Equatable, Sendable {
   /// What names the field. The first that fits counts.
   public enum Source: Comparable, Sendable {

@@ -1,6 +1,6 @@
 public import Primitives
 
-/// The anomaly codes of docs/semantics.md#anomaly-codes, in the order in which they are printed.
+/// The anomaly codes of docs/glossary.md#anomaly-codes, in the order in which they are printed.
 public enum AnomalyCode: String, CaseIterable, Comparable, Sendable {
   case diverge = "DIVERGE"
   case dup = "DUP"

@@ -1,4 +1,4 @@
-/// A log that runs without a design, on the machines of `headway log` (docs/decisions/lab.md#a-log-alone).
+/// A log that runs without a design, on the machines of `headway log` (Sources/Terminal/README.md#a-log-alone).
 ///
 /// Its graph has one channel, no broker and no node, so these machines keep their numbers.
 public final class LogAlone: Hashable, Sendable {

@@ -40,7 +40,7 @@ public struct LogSpecification: Hashable, Sendable {
       }
     }
   }
-  /// A setting (docs/logs.md#settings) or a weakened rule (docs/ablations.md), with its value.
+  /// A setting (docs/logs.md#settings) or a weakened rule (Sources/Logs/README.md#ablations), with its value.
   public struct Entry: Hashable, Sendable {
     public var key: String
     public var value: Setting

@@ -1,6 +1,6 @@
 public import Primitives
 
-/// What a node is; its characteristic failures follow from it (docs/failure-tables.md#kinds-of-nodes).
+/// What a node is; its characteristic failures follow from it (Tests/Engine/failure-tables.md#kinds-of-nodes).
 public enum NodeKind: String, CaseIterable, Sendable {
   case service, function, stream, agent, external, client
 }

@@ -1,4 +1,4 @@
-/// What became of a request when its run came to rest (docs/pass.md#results).
+/// What became of a request when its run came to rest (docs/reports.md#results).
 public enum RequestResult: String, CaseIterable, Codable, Sendable {
   case done, refused, undone, failed, parked, waiting, partial, lost
 }

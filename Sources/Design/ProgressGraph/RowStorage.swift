@@ -1,6 +1,6 @@
 public import Primitives
 
-/// Where a declared row lives, which decides what a crash does to it (docs/rows.md#rows-in-a-node).
+/// Where a declared row lives, which decides what a crash does to it (docs/rows.md#where-a-row-lives).
 public enum RowStorage: Sendable {
   case database
   /// The state of a stream job. `Node.state` says whether a write waits for the checkpoint.

@@ -1,6 +1,6 @@
 public import Primitives
 
-/// A wait that another entry point completes by a key (docs/search.md#signals-from-another-entry-point).
+/// A wait that another entry point completes by a key (docs/pass.md#signals-from-another-entry-point).
 ///
 /// Entry points are positions in `Workflow.entryPoints`.
 public struct SignalLink: Sendable {

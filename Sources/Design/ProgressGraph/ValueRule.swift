@@ -1,7 +1,8 @@
 public import Primitives
 
 extension GraphIndex {
-  /// The value of each effect that has a field, the stated ones first (docs/judge.md#the-value-of-an-effect).
+  /// The value of each effect that has a field, the stated ones first
+  /// (Tests/Engine/OutcomeTests/README.md#the-value-of-an-effect).
   ///
   /// Precondition: `Expectations.values` has only the stated ones.
   public func effectValues() -> [EffectValue] {

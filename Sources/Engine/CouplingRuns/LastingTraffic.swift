@@ -6,7 +6,8 @@ import Properties
 import Results
 import Searching
 
-/// Lets one load of the file go on during an outage, as real traffic does (docs/outages.md#traffic-that-goes-on).
+/// Lets one load of the file go on during an outage, as real traffic does
+/// (Sources/Engine/CouplingRuns/README.md#traffic-that-goes-on).
 final class LastingTraffic {
   /// Without a fault.
   let stepsPerRequest: Int

@@ -6,7 +6,8 @@ import Properties
 import Results
 import Searching
 
-/// Finds the longest outage of a place after which a request is still done (docs/outages.md#riding-out-an-outage).
+/// Finds the longest outage of a place after which a request is still done
+/// (docs/expectations-reference.md#outage-limits).
 ///
 /// Results are not monotone in the length of an outage, so a limit describes a design and proves nothing.
 struct LimitSearch {

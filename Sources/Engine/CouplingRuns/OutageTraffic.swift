@@ -7,7 +7,7 @@ import Results
 import Searching
 import Text
 
-/// Runs outages under the loads that the scenarios of a design state (docs/outages.md#under-load).
+/// Runs outages under the loads that the scenarios of a design state (docs/expectations-reference.md#under-load).
 ///
 /// Its bounds count steps and not time, so that the verdict is the same on every machine.
 final class OutageTraffic {

@@ -4,7 +4,7 @@ public import ProgressGraph
 import Properties
 public import Results
 
-/// The few events that explain an anomaly or a wait (docs/commands.md#explanations).
+/// The few events that explain an anomaly or a wait (Sources/Formats/Reporting/README.md#explanations).
 ///
 /// Each is an ancestor of the anomaly's own events, one of those, or a fault that the anomaly needs.
 public struct CausalChain: Equatable, Sendable {

@@ -1,7 +1,7 @@
 public import MachineContract
 public import Primitives
 
-/// What an operator does to a machine once the faults are over (docs/outages.md#the-recovery).
+/// What an operator does to a machine once the faults are over (docs/expectations-reference.md#the-recovery).
 public enum RecoveryOperation: Equatable, Sendable {
   /// Marks the start of the recovery in the run, and changes nothing.
   case begin

@@ -3,7 +3,8 @@ import ProgressGraph
 package import Results
 package import Spans
 
-/// Holds recorded spans against a design, in bounded memory (docs/decisions/traces.md).
+/// Holds recorded spans against a design, in bounded memory
+/// (Sources/Engine/Observing/README.md#why-it-is-built-this-way).
 ///
 /// Add all spans, in any order, then call `finish` once, and read the `tally`.
 package final class SpanAnalysis {

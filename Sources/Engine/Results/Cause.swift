@@ -1,7 +1,7 @@
 import Primitives
 package import ProgressGraph
 
-/// What it takes to produce a failure, mildest first (docs/commands.md#the-report).
+/// What it takes to produce a failure, mildest first (docs/reports.md#causes).
 public enum Cause: String, CaseIterable, Comparable, Codable, Sendable {
   case noFault, race
   /// A lost, duplicated or late message, or a short crash or outage.

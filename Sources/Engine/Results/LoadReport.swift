@@ -2,7 +2,7 @@ public import Primitives
 public import ProgressGraph
 package import Properties
 
-/// The measurements of one run under load (docs/load-reference.md#metrics).
+/// The measurements of one run under load (docs/load.md#metrics).
 public struct LoadReport: Equatable, Codable, Sendable {
   public struct Times: Equatable, Codable, Sendable {
     public var mean, p50, p90, p99, longest: SimDuration

@@ -1,4 +1,4 @@
-/// A reason for which a search leaves something out (docs/search.md#what-a-search-leaves-out).
+/// A reason for which a search leaves something out (docs/pass.md#what-a-search-leaves-out).
 public enum Omission: String, Codable, Sendable, CaseIterable {
   public enum Soundness: String, Sendable {
     /// Another run has the same result.

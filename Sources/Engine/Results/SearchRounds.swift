@@ -1,6 +1,7 @@
 import Primitives
 
-/// The stages of the fault search, in their order (docs/search.md#rounds). The raw values are those of JSON reports.
+/// The stages of the fault search, in their order (docs/pass.md#what-a-check-tries). The raw values are those of JSON
+/// reports.
 public enum SearchRound: String, CaseIterable, Comparable, Codable, Sendable {
   case noFault, simpleRaces, shortFaults, longFaults, deepRaces, faultsAfterRaces, racesAfterFaults
 

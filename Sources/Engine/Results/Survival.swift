@@ -1,7 +1,7 @@
 public import Primitives
 public import ProgressGraph
 
-/// How long one node or channel can be down before a request suffers (docs/outages.md#riding-out-an-outage).
+/// How long one node or channel can be down before a request suffers (docs/expectations-reference.md#outage-limits).
 public struct OutageLimit: Equatable, Codable, Sendable {
   /// Why no longer outage is known to be harmless.
   public enum Bound: String, Codable, Sendable {

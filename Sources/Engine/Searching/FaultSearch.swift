@@ -7,7 +7,7 @@ import Results
 /// Tries single faults, or pairs of faults, and races, and keeps the best run for each violation.
 ///
 /// A load is a group of entry points with the fields that its requests share. Up to `longFaults`, each round goes
-/// through all loads before the next one begins, so the cheapest failures show first (docs/search.md#rounds).
+/// through all loads before the next one begins, so the cheapest failures show first (docs/pass.md#what-a-check-tries).
 struct FaultSearch {
   /// Called with all findings so far, whenever there are more.
   var onFindings: (@Sendable ([SearchTally.Finding]) -> Void)?

@@ -104,7 +104,7 @@ public enum FailureReason: UInt8, Equatable, Sendable, CaseIterable {
   public var isTerminal: Bool { self == .terminal || self == .cancelled || self == .replaced }
 }
 
-/// What happens to work (docs/semantics.md#terms): the events from which every anomaly is judged.
+/// What happens to work (docs/glossary.md#terms): the events from which every anomaly is judged.
 ///
 /// The order within one unit: `arrived`, `accepted` (durable units only), then for each step `began`, `performed`,
 /// `ended`, then `finished`, then `settled` once the trigger is acknowledged, committed or answered.
@@ -239,7 +239,7 @@ public enum ControlEvent: Equatable, Sendable {
   case restarted
 }
 
-/// What an operator does once the faults are over (docs/outages.md#the-recovery).
+/// What an operator does once the faults are over (docs/expectations-reference.md#the-recovery).
 public enum RecoveryEvent: Equatable, Sendable {
   case began
   /// No trigger is poison for this node any more, and none of its attempts fails at random.

@@ -15,7 +15,7 @@ import Primitives
 /// A protocol's laws hold one of these values, show it the segments after every action, and ask it about each
 /// acknowledgement by whoever orders and each change. An entry that no orderer acknowledged, and that recovery found
 /// below the end, is the change's doing and no business of S-1. What a segment, a seal and a change are in a protocol
-/// stands with its laws, and side by side in `docs/decisions/logs.md#shared-invariants`.
+/// stands with its laws, and side by side in `Sources/Logs/README.md#shared-invariants`.
 struct SteadyOn: Fingerprintable, Equatable, Sendable {
   enum Mode: UInt8, Sendable {
     case ordering

@@ -3,7 +3,7 @@ import MachineContract
 public import Primitives
 import Text
 
-/// Describes one protocol in its own terms (docs/decisions/logs.md#narrators).
+/// Describes one protocol in its own terms (Sources/Logs/README.md#narrators).
 ///
 /// It reads machines from outside, so no run and no search pays for it.
 protocol LogNarrator {

@@ -111,7 +111,7 @@ struct RunRequest {
     else {
       throw CommandFailure.cannot(
         """
-        its faults alone do not reproduce this run: it was shrunk, or stepped by hand; \
+        its faults alone do not reproduce this run: it was shrunk, stepped by hand, or found by --exhaustive; \
         `headway replay \(quotedPath(path))` prints it
         """)
     }

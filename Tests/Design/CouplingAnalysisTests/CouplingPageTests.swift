@@ -2,11 +2,16 @@ import CouplingAnalysis
 import LabTesting
 import Testing
 
-/// The page about coupling says what the metrics say of themselves. `HEADWAY_ACCEPT=1` prints it anew.
+/// The page about coupling ends with the list of metrics. `HEADWAY_ACCEPT=1` prints it anew.
 @Suite struct CouplingPageTests {
   @Test func `docs/coupling.md is printed from the metrics`() throws {
     let path = Repository.path("docs/coupling.md")
-    let page = String(TextFile.read(path)?.split(separator: "### ").first ?? "") + CouplingPage.text
+    let header = "| subject | metrics |\n|---|---|\n"
+    let rows = MetricTheme.allCases.map { theme in
+      let metrics = CouplingPage.cards.filter { $0.theme == theme }.map { "\($0.id) \($0.title)" }
+      return "| \(theme.rawValue) | \(metrics.joined(separator: ", ")) |\n"
+    }
+    let page = String(TextFile.read(path)?.split(separator: header).first ?? "") + header + rows.joined()
     if TextFile.acceptsChanges { #expect(TextFile.write(page, to: path)) }
     #expect(TextFile.read(path) == page, "print it with HEADWAY_ACCEPT=1")
   }

@@ -10,7 +10,7 @@ import Testing
 
   @Test func thePageIsCurrent() {
     let text = Self.page
-    #expect(RuleBook.guides.allSatisfy { text.contains("### \($0.code) ") }, "a rule belongs to no section")
+    #expect(RuleBook.guides.allSatisfy { text.contains("| \($0.code) | ") }, "a rule belongs to no section")
     if TextFile.acceptsChanges { #expect(TextFile.write(text, to: Self.path)) }
     #expect(TextFile.read(Self.path) == text, "run this test with HEADWAY_ACCEPT=1")
   }
@@ -102,19 +102,18 @@ import Testing
 
       `headway lint` and `headway check` apply these rules to a design without running it. \
       `headway explain HW201` explains a rule, with a design that fails and one that passes. \
-      To accept a finding, add a [waiver](graph-file.md#waivers). \
-      A rule without an entry "In infrastructure files" applies to [those](repositories.md) only once an overlay \
-      has `expect`. Here, `workflow` and `budgets` count as `expect`.
+      To accept a finding, add a [waiver](expectations-reference.md#accepting-a-risk). \
+      The rules that are marked below apply to [infrastructure files](repositories.md) as they are, and the others \
+      once an overlay has `expect`, `workflow` or `budgets`.
 
       \(rulesAndRuns)
 
       """
     for (prefix, title) in sections {
-      text += "\n## \(title)\n"
+      text += "\n## \(title)\n\n| code | finding | severity | infrastructure files |\n|---|---|---|---|\n"
       for guide in RuleBook.guides where guide.code.hasPrefix(prefix) {
-        text += "\n### \(guide.code) \(guide.title)\n\n\(guide.what)\n\n"
-        text += "- Severity: \(guide.grade.rawValue)\n- Fix: \(guide.fix).\n"
-        if let variant = guide.onPlatform { text += "- In infrastructure files: \(variant.what)\n" }
+        let mark = guide.onPlatform == nil ? "" : "yes "
+        text += "| \(guide.code) | \(guide.title) | \(guide.grade.rawValue) | \(mark)|\n"
       }
     }
     return text

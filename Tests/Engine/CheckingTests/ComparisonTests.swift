@@ -7,7 +7,7 @@ import Results
 import Testing
 import Tracing
 
-/// Method: the four designs of the checkout, and small pairs of designs whose difference docs/failure-tables.md
+/// Method: the four designs of the checkout, and small pairs of designs whose difference Tests/Engine/failure-tables.md
 /// predicts, are compared; cells are checked against single runs and against the tables.
 @Suite struct ComparisonTests {
   private func compare(_ loaded: [LoadedGraph], _ faults: ComparedFaults) throws -> Comparison {

@@ -11,7 +11,7 @@ import Testing
 @testable import GraphFile
 
 /// Method: the model runs each experiment of Tests/Conformance/postgres in every order, and must have the outcomes
-/// that the real database had (docs/conformance.md).
+/// that the real database had (Tests/Conformance/README.md).
 @Suite struct DatabaseConformanceTests {
   private static let folder = Repository.path("Tests/Conformance/postgres")
   private static let experiments = TextFile.names(in: folder, ending: ".yaml").map { String($0.prefix { $0 != "." }) }

@@ -5,7 +5,8 @@ import Results
 import Testing
 import Tracing
 
-/// What a crash and the passing of time do to a row in each place (docs/rows.md#rows-in-a-node).
+/// What a crash and the passing of time do to a row in each place
+/// (Tests/Engine/LabEngineTests/README.md#rows-in-a-node).
 ///
 /// Method: each design performs the effect `hit` when its row has a certain state, and a test counts those in one run.
 @Suite struct RowStorageTests {

@@ -7,7 +7,7 @@ import ProgressGraph
 import Results
 import Testing
 
-/// What an expiry withheld (docs/judge.md#a-row-that-forgets).
+/// What an expiry withheld (Tests/Engine/OutcomeTests/README.md#a-row-that-forgets).
 ///
 /// Method: each run is repeated with the same faults in the same design without `expires`. The judge must report a
 /// loss exactly if only that second run has the effect.

@@ -2,7 +2,7 @@ import EngineTesting
 import ProgressGraph
 import Testing
 
-/// docs/judge.md#half-done-work.
+/// Tests/Engine/OutcomeTests/README.md#half-done-work.
 ///
 /// Method: a consumer that acknowledges first crashes once, so nothing triggers its work again.
 @Suite struct HalfDoneWorkTests {

@@ -8,7 +8,8 @@ import Results
 import Testing
 import Tracing
 
-/// The laws of docs/judge.md#laws-of-spelling on the library. It has no claim that expires, so law 6 is not here.
+/// The laws of Tests/Engine/OutcomeTests/README.md#laws-of-spelling on the library. It has no claim that expires, so
+/// law 6 is not here.
 ///
 /// Method: each design is checked with single faults before and after a `RewrittenDesign`. If that adds a call, and
 /// with it other faults, the runs with a crash at each effect are compared one by one.

@@ -175,7 +175,8 @@ private struct Run {
 
   var effects: [String] { applied.map { index.graph[$0.name] } }
 
-  /// The effects that happened both in a block and in its `on_error`. That is `DUP` (docs/judge.md#blocks).
+  /// The effects that happened both in a block and in its `on_error`. That is `DUP`
+  /// (Tests/Engine/OutcomeTests/README.md#blocks).
   var repeatedByFallback: Set<String> {
     let graph = index.graph
     let repeats = applied.filter { effect in

@@ -1,6 +1,7 @@
 import LabTesting
 
-/// A second implementation of a stream job's rows, checkpoints and replay (docs/rows.md#rows-in-a-node).
+/// A second implementation of a stream job's rows, checkpoints and replay
+/// (Tests/Engine/LabEngineTests/README.md#rows-in-a-node).
 ///
 /// It shares no code with the product. A run gives it only the input and the timing. It keeps its own offsets, and
 /// computes every value, branch, expiry and recognised repeat itself.

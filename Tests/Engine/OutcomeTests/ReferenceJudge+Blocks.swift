@@ -2,7 +2,7 @@ import MachineContract
 import Primitives
 import ProgressGraph
 
-/// Caught errors and displaced work (docs/judge.md#blocks and #a-second-start).
+/// Caught errors and displaced work (Tests/Engine/OutcomeTests/README.md#blocks and #a-second-start).
 extension ReferenceJudge {
   /// The innermost call or block whose caught error has cut the step off.
   func catcher(cuttingOff step: StepID, in key: Key) -> StepID? {

@@ -3,7 +3,8 @@ import Primitives
 import ProgressGraph
 import Results
 
-/// The expectations that anomaly codes define (docs/judge.md#codes), and the implied group of a handler.
+/// The expectations that anomaly codes define (Tests/Engine/OutcomeTests/README.md#codes), and the implied group of a
+/// handler.
 ///
 /// These take the anomalies of the product as facts. Only what they break, excuses and tolerances are judged again.
 extension ReferenceJudge {

@@ -2,7 +2,8 @@ import MachineContract
 import Primitives
 import ProgressGraph
 
-/// Whether the consumer of a dead letter has taken over (docs/judge.md#a-takeover), in designs without declared rows.
+/// Whether the consumer of a dead letter has taken over (Tests/Engine/OutcomeTests/README.md#a-takeover), in designs
+/// without declared rows.
 extension ReferenceJudge {
   func state(ofDeadLetter key: Key) -> Gap.State {
     if isRejected(key) { return .skipped }

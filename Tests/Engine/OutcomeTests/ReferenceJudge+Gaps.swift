@@ -2,7 +2,7 @@ import MachineContract
 import Primitives
 import ProgressGraph
 
-/// Where the flow to a missing effect ended (docs/judge.md#a-missing-effect).
+/// Where the flow to a missing effect ended (Tests/Engine/OutcomeTests/README.md#a-missing-effect).
 extension ReferenceJudge {
   struct Gap {
     enum State {
@@ -157,7 +157,7 @@ extension ReferenceJudge {
 
   var neverHeals: Bool { outage == .forever || faults.contains(where: \.kind.isPoison) }
 
-  /// docs/faults.md#faults-that-outlast-the-retries
+  /// Tests/Engine/LabEngineTests/README.md#faults-that-outlast-the-retries
   func isLong(_ root: UInt64) -> Bool {
     let table = first ?? table
     return neverHeals && table.entries.contains { $0.root == root }

@@ -2,7 +2,8 @@ import MachineContract
 import Primitives
 import ProgressGraph
 
-/// `always`, and `never` for an effect (docs/judge.md#at-every-moment), in designs without declared rows.
+/// `always`, and `never` for an effect (Tests/Engine/OutcomeTests/README.md#at-every-moment), in designs without
+/// declared rows.
 extension ReferenceJudge {
   private typealias Fact = Moments.Fact
 

@@ -2,7 +2,7 @@ import MachineContract
 import Primitives
 import ProgressGraph
 
-/// What became of each request (docs/judge.md#results).
+/// What became of each request (Tests/Engine/OutcomeTests/README.md#results).
 extension ReferenceJudge {
   /// A timer that only repairs rows makes no request.
   var requests: [UInt64] {

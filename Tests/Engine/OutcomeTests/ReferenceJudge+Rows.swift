@@ -2,7 +2,8 @@ import MachineContract
 import Primitives
 import ProgressGraph
 
-/// `ends`, `implies` and `range`, from docs/rows.md#rows-with-states and docs/rows.md#declared-rows.
+/// `ends`, `implies` and `range`, from Tests/Engine/LabEngineTests/README.md#rows-with-states and
+/// Tests/Engine/LabEngineTests/README.md#declared-rows.
 ///
 /// The states are computed from the writes of the design, and not taken from the run.
 extension ReferenceJudge {
@@ -89,7 +90,8 @@ extension ReferenceJudge {
     return all
   }
 
-  /// The gaps of all requests with one value, judged together (docs/judge.md#a-missing-effect). A sweep owes nothing.
+  /// The gaps of all requests with one value, judged together (Tests/Engine/OutcomeTests/README.md#a-missing-effect). A
+  /// sweep owes nothing.
   private func missing(_ name: NameID, of roots: [UInt64]) -> [Violation] {
     let steps = graph.stepIDs.filter { graph[$0].verb.ownEffect == name && !isSweep(graph[$0].handler) }
     return roots.flatMap { root in

@@ -2,7 +2,7 @@ import MachineContract
 import Primitives
 import ProgressGraph
 
-/// For which value an effect is owed (docs/judge.md#the-value-of-an-effect).
+/// For which value an effect is owed (Tests/Engine/OutcomeTests/README.md#the-value-of-an-effect).
 extension ReferenceJudge {
   /// A value of a field. The root is nil if the requests share it.
   struct Value: Equatable {

@@ -2,7 +2,8 @@ import MachineContract
 import Primitives
 import ProgressGraph
 
-/// A second judge, written from docs/expectations-reference.md and docs/judge.md. It shares no code with `Properties`.
+/// A second judge, written from Tests/Engine/CheckingTests/README.md and Tests/Engine/OutcomeTests/README.md. It shares
+/// no code with `Properties`.
 ///
 /// This file judges the expectations about effects from the outcome table alone.
 struct ReferenceJudge {

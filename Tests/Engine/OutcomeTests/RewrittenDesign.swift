@@ -3,7 +3,8 @@ import LabEngine
 import Primitives
 import ProgressGraph
 
-/// The rewrites of docs/judge.md#laws-of-spelling as edits of any design. Each returns false if it does not apply.
+/// The rewrites of Tests/Engine/OutcomeTests/README.md#laws-of-spelling as edits of any design. Each returns false if
+/// it does not apply.
 struct RewrittenDesign {
   private(set) var text: YamlText
   let graph: Graph

@@ -10,7 +10,7 @@ import Results
 import Synchronization
 import Testing
 
-/// The laws of docs/judge.md#laws-of-spelling on random designs.
+/// The laws of Tests/Engine/OutcomeTests/README.md#laws-of-spelling on random designs.
 ///
 /// Method: a design is written in two ways. Where both have the same faults, a whole check compares them. Otherwise the
 /// runs with a crash at a step that both have are compared one by one.

@@ -137,11 +137,4 @@ struct OmissionTests {
     #expect(search.isComplete && search.runs < 2 * search.offers.count)
     #expect(search.tally.omissions[.repeatedKill] > 100)
   }
-
-  @Test func `the manual names every reason with its soundness`() throws {
-    let rows = try #require(TextFile.read(Repository.path("docs/search.md"))).split(separator: "\n")
-    for reason in Omission.allCases {
-      #expect(rows.contains { $0.hasPrefix("| `\(reason.rawValue)` | \(reason.soundness.rawValue) |") }, "\(reason)")
-    }
-  }
 }

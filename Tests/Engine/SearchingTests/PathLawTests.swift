@@ -25,11 +25,13 @@ import Testing
     let deployment = Deployment(try graph(jittered).graph, logs: .ideal)
     var path = GraphRules(deployment).start(GraphRules.Budgets(early: nil))
     var run = Execution(deployment, load: deployment.graph.usualLoad, faults: [], seed: seed)
-    // The explorer has no operator (docs/search.md), and seed 19 parks work without a fault.
+    // The explorer has no operator (Sources/Engine/Searching/README.md#faults-that-are-not-tried), and seed 19 parks
+    // work without a fault.
     run.recoveryMode = .never
     let planned = TimerSchedule(deployment.graph, load: deployment.graph.usualLoad).firings.map(\.firing.root)
     while run.simulator.steps < 400, let action = run.advance() {
-      // The explorer offers extra firings only at rest (docs/rows.md#rows).
+      // The explorer offers extra firings only at rest
+      // (Tests/Engine/LabEngineTests/README.md#which-work-a-request-owes).
       if case .invoke(_, .tick(let firing)) = action, !planned.contains(firing.root),
         !path.environment.clock.agenda(path.cluster).isAtRest
       {

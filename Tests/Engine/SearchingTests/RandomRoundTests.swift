@@ -10,7 +10,7 @@ import Testing
 
 @testable import Searching
 
-/// docs/search.md#the-random-round.
+/// Sources/Engine/Searching/README.md#the-random-round.
 @Suite struct RandomRoundTests {
   private static let budget = 2_000
   private static let cases = [

@@ -6,8 +6,8 @@ import Results
 import Testing
 import Tracing
 
-/// The cells of docs/failure-tables.md#agents. They die and decide again: the first decision is the left branch, and
-/// any other one the right branch.
+/// The cells of Tests/Engine/failure-tables.md#agents. They die and decide again: the first decision is the left
+/// branch, and any other one the right branch.
 struct AgentCell: Sendable, CustomTestStringConvertible {
   enum Memory: String, CaseIterable, Sendable {
     case none = "no D"

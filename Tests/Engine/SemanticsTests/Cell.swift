@@ -1,7 +1,7 @@
 import Testing
 
-/// One cell of the tables of calls, queues and topics in docs/failure-tables.md: a trigger, a control, a fault row, and
-/// what the cell's text tells apart besides.
+/// One cell of the tables of calls, queues and topics in Tests/Engine/failure-tables.md: a trigger, a control, a fault
+/// row, and what the cell's text tells apart besides.
 ///
 /// A cell is only a question. `Expected(of:)` answers it from the tables, `CellGraph` turns it into a design and
 /// faults; neither looks at the other.
@@ -120,7 +120,7 @@ enum Control: String, CaseIterable, Sendable {
   var word: String { String(describing: self) }
 }
 
-/// The faults of docs/failure-tables.md#faults that are about one trigger. F8 is about two: `OrderCell`.
+/// The faults of Tests/Engine/failure-tables.md#faults that are about one trigger. F8 is about two: `OrderCell`.
 enum FaultRow: String, CaseIterable, Sendable {
   case f1, f2, f3, f4, f5, f6, f7, f9
 }

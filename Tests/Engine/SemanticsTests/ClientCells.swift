@@ -4,7 +4,7 @@ import ProgressGraph
 import Results
 import Testing
 
-/// One cell of docs/failure-tables.md#clients: a person presses twice, or a script asks again.
+/// One cell of Tests/Engine/failure-tables.md#clients: a person presses twice, or a script asks again.
 struct ClientCell: Sendable, CustomTestStringConvertible {
   enum Client: String, CaseIterable, Sendable {
     /// A fresh id for each press.
@@ -66,9 +66,9 @@ struct ClientCell: Sendable, CustomTestStringConvertible {
   }
 }
 
-/// A service (docs/failure-tables.md#kinds-of-nodes): a crash takes its memory and leaves its database.
+/// A service (Tests/Engine/failure-tables.md#kinds-of-nodes): a crash takes its memory and leaves its database.
 @Suite struct ServiceCellTests {
-  /// Method: every cell of docs/failure-tables.md#plain-calls, its worker named a service.
+  /// Method: every cell of Tests/Engine/failure-tables.md#plain-calls, its worker named a service.
   @Test(arguments: Sweep.table(RpcCells.all.filter { $0.trigger == .rpcOnce }))
   func `a service adds nothing to the tables`(_ cell: Cell) throws {
     let text = CellGraph(cell: cell).text.replacing("  worker:\n", with: "  worker:\n    kind: service\n")

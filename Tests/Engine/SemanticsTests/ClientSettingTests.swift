@@ -3,7 +3,7 @@ import ProgressGraph
 import Results
 import Testing
 
-/// Orderly stops, abandoned runs, uncommitted output and senders (docs/runtime.md#clients).
+/// Orderly stops, abandoned runs, uncommitted output and senders (Tests/Engine/SemanticsTests/README.md#clients).
 @Suite struct ClientSettingTests {
   private func run(_ design: String, _ faults: String, load: String = "count: 1") throws -> LabRun {
     try LabRun("\(design)\nscenarios: {run: {load: {\(load)}, faults: [\(faults)]}}", scenario: "run", logs: .ideal)

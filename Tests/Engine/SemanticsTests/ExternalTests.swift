@@ -4,8 +4,8 @@ import ProgressGraph
 import Results
 import Testing
 
-/// The cells of docs/failure-tables.md#external-systems: who asks an external a second time after a time-out gets the
-/// effect a second time, unless the external accepts keys and has one.
+/// The cells of Tests/Engine/failure-tables.md#external-systems: who asks an external a second time after a time-out
+/// gets the effect a second time, unless the external accepts keys and has one.
 ///
 /// Method: a lookup by caller and external, and one generated graph for each cell: the first request takes longer than
 /// the caller waits, the second is answered.

@@ -4,8 +4,8 @@ import ProgressGraph
 import Results
 import Testing
 
-/// One cell about functions (docs/failure-tables.md#kinds-of-nodes): the platform kills a function that needs longer
-/// than `max_runtime`.
+/// One cell about functions (Tests/Engine/failure-tables.md#kinds-of-nodes): the platform kills a function that needs
+/// longer than `max_runtime`.
 ///
 /// A kill is a forced F2, so that the cells are those of calls and queues whose crash comes between two steps.
 /// Where the work never fits into the limit each attempt is killed, which is F6 at the step that comes too late.

@@ -4,7 +4,7 @@ import ProgressGraph
 import Results
 import Testing
 
-/// One cell of docs/failure-tables.md#order (F8, and F9 of a FIFO group): two triggers of one key, of which
+/// One cell of Tests/Engine/failure-tables.md#order (F8, and F9 of a FIFO group): two triggers of one key, of which
 /// the first comes late. A row of its own kind, because every other row is about one trigger.
 ///
 /// `expected` is read off the tables, `text` is the design with its faults; neither looks at the other.

@@ -1,4 +1,4 @@
-/// The cells of docs/failure-tables.md#queues.
+/// The cells of Tests/Engine/failure-tables.md#queues.
 enum QueueCells {
   static var all: [Cell] { ackAfter + exhaustion + ackBefore + belowQueue + boundaries + singleDelivery }
 

@@ -1,6 +1,6 @@
 import ProgressGraph
 
-/// The outcomes of docs/failure-tables.md#queues: the trigger is a queue.
+/// The outcomes of Tests/Engine/failure-tables.md#queues: the trigger is a queue.
 enum QueueTable {
   /// Acknowledged after the work; lease L, deliveries m.
   static func ackAfter(_ cell: Cell) -> Expected {

@@ -3,7 +3,7 @@ import ProgressGraph
 import Results
 import Testing
 
-/// A reader's `on_error`, and its polls (docs/runtime.md#errors-of-a-reader).
+/// A reader's `on_error`, and its polls (Tests/Engine/SemanticsTests/README.md#readers).
 @Suite struct ReaderErrorTests {
   private static let channels = [
     "kind: topic, partitions: 1", "kind: topic, fifo: key, key: user", "kind: queue, fifo: true, key: user",

@@ -1,4 +1,4 @@
-/// The cells of docs/failure-tables.md#reliable-calls.
+/// The cells of Tests/Engine/failure-tables.md#reliable-calls.
 enum ReliableCells {
   static var all: [Cell] { byClient + byDurableNode + endings + boundaries }
 

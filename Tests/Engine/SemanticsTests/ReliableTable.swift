@@ -1,6 +1,6 @@
 import ProgressGraph
 
-/// The outcomes of docs/failure-tables.md#reliable-calls: the trigger is a reliable RPC. An engine stores the
+/// The outcomes of Tests/Engine/failure-tables.md#reliable-calls: the trigger is a reliable RPC. An engine stores the
 /// invocation and re-invokes until it is done.
 enum ReliableTable {
   static func lookup(_ cell: Cell) -> Expected {

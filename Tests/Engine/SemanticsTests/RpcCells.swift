@@ -1,4 +1,4 @@
-/// The cells of docs/failure-tables.md#plain-calls.
+/// The cells of Tests/Engine/failure-tables.md#plain-calls.
 enum RpcCells {
   static var all: [Cell] { once + endings + retried + callerDies + boundaries }
 

@@ -1,6 +1,6 @@
 import ProgressGraph
 
-/// The outcomes of docs/failure-tables.md#plain-calls: the trigger is a plain RPC.
+/// The outcomes of Tests/Engine/failure-tables.md#plain-calls: the trigger is a plain RPC.
 enum RpcTable {
   /// The caller makes one attempt.
   static func oneAttempt(_ cell: Cell) -> Expected {

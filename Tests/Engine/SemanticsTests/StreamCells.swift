@@ -1,5 +1,5 @@
-/// The cells of docs/failure-tables.md#stream-jobs as small designs: a client, a topic, and the job whose one record is
-/// judged.
+/// The cells of Tests/Engine/failure-tables.md#stream-jobs as small designs: a client, a topic, and the job whose one
+/// record is judged.
 extension StreamCell {
   static let all: [StreamCell] = Location.allCases.flatMap { location in
     Column.allCases.flatMap { column in

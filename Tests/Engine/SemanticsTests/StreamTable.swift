@@ -1,7 +1,7 @@
 import ProgressGraph
 import Testing
 
-/// One cell of docs/failure-tables.md#stream-jobs: where a stream job's effects go, and what goes wrong.
+/// One cell of Tests/Engine/failure-tables.md#stream-jobs: where a stream job's effects go, and what goes wrong.
 struct StreamCell: Equatable, Sendable, CustomTestStringConvertible {
   /// The rows.
   enum Location: String, CaseIterable, Sendable {

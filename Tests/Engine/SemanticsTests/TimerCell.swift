@@ -1,7 +1,7 @@
 import Testing
 
-/// One cell of docs/failure-tables.md#timers-and-signals: what wakes the work, which column, and what the cell's text
-/// tells apart besides.
+/// One cell of Tests/Engine/failure-tables.md#timers-and-signals: what wakes the work, which column, and what the
+/// cell's text tells apart besides.
 struct TimerCell: Equatable, Sendable, CustomTestStringConvertible {
   var waker: Waker
   var column: Column

@@ -4,8 +4,8 @@ import ProgressGraph
 import Results
 import Testing
 
-/// The simulated outcome of every cell of docs/failure-tables.md#timers-and-signals equals the cell, over both kinds of
-/// log.
+/// The simulated outcome of every cell of Tests/Engine/failure-tables.md#timers-and-signals equals the cell, over both
+/// kinds of log.
 ///
 /// Method: as for the other tables, one generated design per cell; webhooks are plain calls with another sender.
 @Suite struct TimerCellTests {

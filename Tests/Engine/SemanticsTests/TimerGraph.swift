@@ -1,5 +1,5 @@
-/// The smallest design that a cell of docs/failure-tables.md#timers-and-signals is about, with its faults as the
-/// scenario `cell`.
+/// The smallest design that a cell of Tests/Engine/failure-tables.md#timers-and-signals is about, with its faults as
+/// the scenario `cell`.
 struct TimerGraph {
   let cell: TimerCell
 

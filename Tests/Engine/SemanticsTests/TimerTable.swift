@@ -1,6 +1,6 @@
 import ProgressGraph
 
-/// The outcomes of docs/failure-tables.md#timers-and-signals.
+/// The outcomes of Tests/Engine/failure-tables.md#timers-and-signals.
 enum TimerTable {
   static func lookup(_ cell: TimerCell) -> Expected {
     switch cell.waker {

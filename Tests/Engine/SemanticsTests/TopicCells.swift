@@ -1,4 +1,4 @@
-/// The cells of docs/failure-tables.md#topics.
+/// The cells of Tests/Engine/failure-tables.md#topics.
 enum TopicCells {
   static var all: [Cell] { commitAfter + exhaustion + commitBefore }
 

@@ -1,7 +1,7 @@
 import ProgressGraph
 
-/// The outcomes of docs/failure-tables.md#topics: the trigger is a topic. One record; what happens to the records
-/// behind it is the matter of `TopicTests`.
+/// The outcomes of Tests/Engine/failure-tables.md#topics: the trigger is a topic. One record; what happens to the
+/// records behind it is the matter of `TopicTests`.
 enum TopicTable {
   /// The offset is committed after the work.
   static func commitAfter(_ cell: Cell) -> Expected {

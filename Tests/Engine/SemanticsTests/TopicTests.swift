@@ -5,7 +5,7 @@ import Reporting
 import Results
 import Testing
 
-/// The cells of docs/failure-tables.md#stream-jobs, and what becomes of the records beside the one that fails.
+/// The cells of Tests/Engine/failure-tables.md#stream-jobs, and what becomes of the records beside the one that fails.
 @Suite struct TopicTests {
   @Test(arguments: Sweep.table(StreamCell.all), [LogChoice.ideal, .replicated])
   func streamCell(_ cell: StreamCell, _ logs: LogChoice) throws {

@@ -1,7 +1,7 @@
 import Testing
 
-/// One cell of docs/failure-tables.md#workflows: a design of a workflow over three participants, and what happens to
-/// one of them or to whoever coordinates them.
+/// One cell of Tests/Engine/failure-tables.md#workflows: a design of a workflow over three participants, and what
+/// happens to one of them or to whoever coordinates them.
 ///
 /// A cell is only a question, as `Cell` is: `WorkflowTable` answers it from the table, `WorkflowGraph` makes a design
 /// of it, and neither looks at the other.

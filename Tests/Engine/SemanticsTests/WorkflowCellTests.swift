@@ -6,7 +6,8 @@ import Results
 import Testing
 import Tracing
 
-/// The simulated outcome of every cell of docs/failure-tables.md#workflows equals the cell, over both kinds of log.
+/// The simulated outcome of every cell of Tests/Engine/failure-tables.md#workflows equals the cell, over both kinds of
+/// log.
 ///
 /// Method: as for the other tables, one generated design for each cell. To see who knows the status, whoever is in the
 /// middle dies for good, and what is left stored is what anybody could still ask.

@@ -1,5 +1,5 @@
-/// The smallest design that a cell of docs/failure-tables.md#workflows is about, with its faults as the scenario
-/// `cell`.
+/// The smallest design that a cell of Tests/Engine/failure-tables.md#workflows is about, with its faults as the
+/// scenario `cell`.
 struct WorkflowGraph {
   let cell: WorkflowCell
   /// Who dies stays dead.

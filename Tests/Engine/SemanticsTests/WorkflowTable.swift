@@ -1,6 +1,6 @@
 import ProgressGraph
 
-/// The outcomes of docs/failure-tables.md#workflows: designs of a whole workflow.
+/// The outcomes of Tests/Engine/failure-tables.md#workflows: designs of a whole workflow.
 enum WorkflowTable {
   static func lookup(_ cell: WorkflowCell) -> Expected {
     switch cell.design {

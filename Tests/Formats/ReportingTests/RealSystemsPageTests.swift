@@ -22,38 +22,25 @@ import Testing
     var blocks = [
       "# Real systems",
       """
-      `product: sqs` on a channel, or `engine: temporal` on a node, sets that system's documented defaults. They are \
-      ordinary [keys of the graph file](graph-file.md#products-and-engines), and a key that you write wins, unless \
-      the entry says otherwise. A key that is not listed keeps Headway's own default. What a product sets for a reader \
-      or its node does not apply to a stream job, and "Also checked" has \
-      [exceptions](assumptions.md#the-defaults-of-real-clients). \
-      `headway explain sqs` prints an entry with an example to run.
+      `product: sqs` on a channel, or `engine: temporal` on a node, sets that system's documented defaults. A key that \
+      you write wins. `headway explain sqs` prints all that it sets, what surprises people, the caveats and the sources.
       """,
       """
       An entry is either verified, by running the same designs on the real system (for Kafka, on a mock broker) with \
-      the [conformance suite](conformance.md), or taken from documentation. The experiments use at most one server, \
-      so replication and power failures always come from documentation.
+      the [conformance suite](../Tests/Conformance/README.md), or taken from documentation. The experiments use at \
+      most one server, so replication and power failures always come from documentation.
       """,
       """
       No product sets its broker's `jitter`. Not modelled: priorities, a provider's quotas, a time to live for single \
       messages, and losses on the way to a dead-letter queue.
       """,
     ]
-    let guides = [.product, .engine].flatMap(Article.written)
     for kind in [Article.Kind.product, .engine] {
-      let rows = guides.filter { $0.kind == kind }.map { guide in
-        let known = systems.first { $0.name == guide.code }?.verificationSummary ?? "documentation"
-        return "| [`\(guide.code)`](#\(guide.code)) | \(guide.title) | \(known) |"
+      let rows = Article.written(kind).map { article in
+        let known = systems.first { $0.name == article.code }?.verificationSummary ?? "documentation"
+        return "| `\(article.code)` | \(article.title) | \(known) |"
       }
       blocks.append("| `\(kind)` | system | how it is known |\n|---|---|---|\n" + rows.joined(separator: "\n"))
-    }
-    for guide in guides {
-      blocks += ["## \(guide.code)", "**\(guide.title).** \(guide.sections[0].text)"]
-      for section in guide.sections.dropFirst() where !section.isVerbatim {
-        blocks += [
-          "\(section.heading):", section.text.split(separator: "\n").map { "- \($0)" }.joined(separator: "\n"),
-        ]
-      }
     }
     return blocks.joined(separator: "\n\n") + "\n"
   }

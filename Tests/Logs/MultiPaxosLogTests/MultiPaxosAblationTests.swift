@@ -142,7 +142,7 @@ import Testing
   }
 
   /// Nothing that was committed is lost by it: whoever confirmed a record has adopted the term that wrote it, and wins
-  /// against A (docs/decisions/logs.md#rules-that-mask-each-other).
+  /// against A (Sources/Logs/README.md#rules-that-mask-each-other).
   @Test func `N-A3: a log that is written over in place is of two terms at once, and goes on as if of one`() {
     let stage = overwriting([("truncate_at_divergence", "off")])
     #expect(stage.violations.map(\.id).first { $0 != "N-I9" } == "N-I3")

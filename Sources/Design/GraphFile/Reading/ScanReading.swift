@@ -3,7 +3,8 @@ import Primitives
 import ProgressGraph
 import Text
 
-/// Reads a `scan`, whose steps become a handler of their own (docs/decisions/rows.md).
+/// Reads a `scan`, whose steps become a handler of their own
+/// (Sources/Engine/GraphNodes/README.md#why-rows-are-built-this-way).
 extension GraphAssembly {
   /// Adds a handler for each scan of the node. Precondition: its other handlers are the last of the graph.
   mutating func addVisitHandlers(of node: Int) {

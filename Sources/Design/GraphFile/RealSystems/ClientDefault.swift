@@ -1,7 +1,7 @@
 package import Primitives
 
 /// A default of a real client library that is less careful than the model. Whether it applies depends on the user's
-/// code, so `check` tries it where a file leaves the key open (docs/assumptions.md#the-defaults-of-real-clients).
+/// code, so `check` tries it where a file leaves the key open (docs/pass.md#the-defaults-of-real-clients).
 package struct ClientDefault: Equatable, Sendable {
   /// The graph file key that states the setting.
   package enum Key: String, CaseIterable, Sendable {

@@ -40,12 +40,12 @@ enum Tables {
       .init("budgets", .table(budgets), "Limits on coupling metrics."),
       .init(
         "spans", .table(spans), "How recorded spans map to the design, for `observe`.",
-        details: "See [the `spans` key](spans.md#the-spans-key)."),
+        details: "See [the `spans` key](observe.md#the-spans-key)."),
       .init("allow", .list(.table(waiver)), "Findings that the owners accept, with the reason."),
       .init(
         "from", .mixed(scalar: [.text], list: .list(.text, minimum: 1, maximum: 200), map: nil),
         "The infrastructure files that this design adds to.",
-        details: "The file is then [an overlay](repositories-reference.md#the-overlay), and `nodes` is optional."),
+        details: "The file is then [an overlay](repositories.md#the-overlay), and `nodes` is optional."),
       .init("parameters", .names(.path, .text, minimum: 0), "Values for the parameters and the stage of those files."),
     ])
 
@@ -128,7 +128,7 @@ enum Tables {
         "The longest outage after which accepted work must still get done, without a person.",
         details: """
           For all channels and all nodes but clients, or by name: `{pay: 1m}`. See \
-          [outages](outages.md#riding-out-an-outage).
+          [outages](expectations-reference.md#outage-limits).
           """,
         rating: Rating(stricter: "must now ride out", weaker: "no longer has to ride out")),
       .init(
@@ -157,7 +157,7 @@ enum Tables {
     [
       .init(
         "availability", .percentage, "The least availability of the synchronous path.",
-        details: "Metric [M5](coupling.md#runtime-coupling), reported as `HW701`."),
+        details: "Metric [M5](coupling.md#metrics), reported as `HW701`."),
       .init(
         "sync_depth", .scalar([.count(0...1_000)]), "The most synchronous hops.",
         details: "Metric M7, reported as `HW702`."),
@@ -181,12 +181,12 @@ enum Tables {
       .init("summary", .text, "What the run shows."),
       .init(
         "load", LoadTables.load, "Root triggers: a number, `50/s for 10s` or a list of such, or a map.", default: "`1`",
-        details: "See [the kinds of load](load-reference.md#keys)."),
+        details: "See [the kinds of load](load.md#kinds-of-load)."),
       .init("faults", .list(.variants(StepTables.faults)), "What to inject."),
       .init(
         "outcome", .list(.scalar([.anomaly])), "Exactly these anomaly codes must occur.",
         details: """
-          `[]` means none of the [codes](semantics.md#anomaly-codes). Without `outcome`, the scenario passes if all \
+          `[]` means none of the [codes](glossary.md#anomaly-codes). Without `outcome`, the scenario passes if all \
           expectations hold.
           """),
       .init(
@@ -195,7 +195,7 @@ enum Tables {
           scalar: [.word(RequestResult.allCases.map(\.rawValue))], list: nil,
           map: .names(.other, .count(0...Int.max), minimum: 1)),
         "What becomes of every request, or how many have each result.",
-        details: "Such as `undone` or `{done: 7, parked: 2}`. See [the results](pass.md#results).",
+        details: "Such as `undone` or `{done: 7, parked: 2}`. See [the results](reports.md#results).",
         rating: Rating(stricter: "now requires the result", weaker: "no longer requires the result")),
       .init(
         "effects", .names(.other, .count(0...Int.max), minimum: 1), "How often each of these effects happens.",

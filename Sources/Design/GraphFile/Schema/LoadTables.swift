@@ -99,7 +99,7 @@ enum LoadTables {
     "drains", .names(.other, .duration, minimum: 0), "The longest time that a channel's backlog may stay non-empty.",
     details: overload)
 
-  private static let overload = "Reported as [`OVERLOAD`](load-reference.md#expectations)."
+  private static let overload = "Reported as [`OVERLOAD`](load.md#expectations)."
 
   private static let answerKeys: [Table.Key] = [
     .init("of", .nodeName, "A client, or a node that is called.", default: "the start"),

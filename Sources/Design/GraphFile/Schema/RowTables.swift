@@ -124,7 +124,7 @@ enum RowTables {
       .init(
         "by", .anyName, "The field whose requests are compared together; `none` for each request alone.",
         default:
-          "that of its row, or else the first [field of its effects](judge.md#the-value-of-an-effect) that requests share"
+          "that of its row, or else the first [field of its effects](expectations-reference.md) that requests share"
       ),
     ])
 

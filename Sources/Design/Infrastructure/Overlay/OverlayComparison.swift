@@ -3,7 +3,7 @@ import GraphFile
 import Primitives
 
 /// Notes each setting in which an overlay differs from the infrastructure files
-/// (docs/repositories-reference.md#the-overlay).
+/// (docs/repositories.md#the-overlay).
 ///
 /// Only settings that the files can hold are compared, and only if their value is known. Steps, keys and owners are
 /// facts about the code or the team, and the answer to a guess overrides nothing.

@@ -1,7 +1,7 @@
 import Documents
 import GraphFile
 
-/// Guesses what serverless functions do from their IAM permissions (docs/repositories-reference.md#guesses).
+/// Guesses what serverless functions do from their IAM permissions (docs/repositories.md#guesses).
 struct FunctionGuesses {
   private static let vendors = "stripe adyen paypal klarna mollie twilio sendgrid mailgun postmark".pieces(" ")
 

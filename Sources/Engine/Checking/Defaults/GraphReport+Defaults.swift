@@ -6,7 +6,7 @@ import ProgressGraph
 public import Results
 import Text
 
-/// The last part of a check: HW115 (docs/assumptions.md#the-defaults-of-real-clients).
+/// The last part of a check: HW115 (docs/pass.md#the-defaults-of-real-clients).
 extension GraphReport {
   /// Checks the design with the real defaults that it leaves open, and adds a finding for each with which it fails.
   ///

@@ -6,7 +6,7 @@ import Text
 
 extension Graph {
   /// What every run takes for granted, although a common set-up of the real system does not give it
-  /// (docs/assumptions.md).
+  /// (docs/pass.md#what-a-pass-assumes).
   var assumptions: [String] {
     let ofKeys = [uniqueAssumption, ownerAssumption, keyAssumption, secondStartAssumption]
     let others = [

@@ -6,7 +6,7 @@ import Properties
 public import Results
 
 /// HW909: a file that does not say by which field an effect or an implication counts
-/// (docs/judge.md#several-readings).
+/// (Tests/Engine/OutcomeTests/README.md#several-readings).
 extension GraphReport {
   /// Judges the runs without faults by each other reading, and names the lines that settle those that differ.
   ///

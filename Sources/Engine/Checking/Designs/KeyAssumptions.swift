@@ -1,7 +1,7 @@
 import Primitives
 import ProgressGraph
 
-/// The keys of which a file does not say whether two requests can share them (docs/assumptions.md).
+/// The keys of which a file does not say whether two requests can share them (docs/pass.md#what-a-pass-assumes).
 extension Graph {
   /// The idempotency keys that no load of the search shares, although they may name something larger than a request:
   /// they also order work, or `once` counts their effect by another field.

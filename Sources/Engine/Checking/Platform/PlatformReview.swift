@@ -8,7 +8,7 @@ import ProgressGraph
 import Results
 
 /// Decides what to report for a design imported from infrastructure files
-/// (docs/repositories-reference.md#what-is-reported).
+/// (Sources/Design/Infrastructure/README.md#grades-without-expect).
 ///
 /// An infrastructure template states no expectations. Until an overlay file adds some, simulated runs serve only as
 /// evidence for design rule findings. A finding that rests on an importer's guess is at most a warning.
@@ -62,7 +62,7 @@ struct PlatformReview {
     (report.isOnPlatform, report.imported) = (true, reading.summary)
   }
 
-  /// Teams rarely act on the other warnings (docs/repositories-reference.md#the-default-report).
+  /// Teams rarely act on the other warnings (docs/repositories.md#from-a-template-to-a-finding).
   private func isMinor(_ finding: Finding, _ options: RuleOptions) -> Bool {
     let shown = ["HW103", "HW104", RuleBook.unusedWaiverCode, RuleBook.expiredWaiverCode]
     return

@@ -9,7 +9,7 @@ import Properties
 import Results
 import Searching
 
-/// Tries single faults on a large imported design, one section at a time (docs/repositories-reference.md#faults).
+/// Tries single faults on a large imported design, one section at a time (docs/repositories.md#faults).
 ///
 /// Searching a whole design takes quadratic time, because each fault's run executes the work of all nodes. With
 /// expectations, every fault runs in a section that has all that it can affect. Without, runs are only evidence for

@@ -1,6 +1,6 @@
 public import Results
 
-/// Lets a long search end once the check has failed (docs/search.md#how-a-check-ends).
+/// Lets a long search end once the check has failed (docs/pass.md#how-a-check-ends).
 public struct EarlyStop: Sendable {
   private let markKnown: @Sendable (inout GraphReport) -> Void
 

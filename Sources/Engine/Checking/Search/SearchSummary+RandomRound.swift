@@ -2,7 +2,7 @@ import LabEngine
 import Results
 import Searching
 
-/// The random round is the last test of a check that would pass (docs/search.md#the-random-round).
+/// The random round is the last test of a check that would pass (Sources/Engine/Searching/README.md#the-random-round).
 extension SearchSummary {
   func addingRandomRound(
     of search: WholeSearch, after result: WholeSearch.Result, to slice: SearchSlice,

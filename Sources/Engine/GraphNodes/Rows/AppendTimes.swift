@@ -4,7 +4,8 @@ public import Primitives
 /// When the records of stream jobs with windows were appended, as far as those windows can tell.
 ///
 /// No machine knows the time. So the database numbers the records of each job in the order of their appends, from 1,
-/// and notes with each how many of the earlier ones were a whole window older (docs/decisions/rows.md).
+/// and notes with each how many of the earlier ones were a whole window older
+/// (Sources/Engine/GraphNodes/README.md#why-rows-are-built-this-way).
 struct AppendTimes: Equatable, Sendable {
   enum Entry: Fingerprintable {
     /// How many records the job has been sent.

@@ -16,7 +16,8 @@ public enum DatabaseNotice: Equatable, Sendable {
 }
 
 /// The part of the shared database that acts on its own: it creates `initial` rows, ages rows and records by its own
-/// clock, and ends the locks of dead connections. No fault reaches it (docs/decisions/rows.md).
+/// clock, and ends the locks of dead connections. No fault reaches it
+/// (Sources/Engine/GraphNodes/README.md#why-rows-are-built-this-way).
 public struct DatabaseMachine: Equatable, Sendable {
   let deployment: Deployment
   var rows = RowTable()

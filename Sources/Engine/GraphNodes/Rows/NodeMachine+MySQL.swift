@@ -2,7 +2,7 @@ import MachineContract
 import Primitives
 import ProgressGraph
 
-/// The locks that MySQL's InnoDB takes for a statement on one primary key (docs/rows.md#mysql).
+/// The locks that MySQL's InnoDB takes for a statement on one primary key (docs/rows.md#isolation).
 ///
 /// A gap lock is a shared lock on the missing row: several transactions can hold it, and it blocks an insert.
 extension NodeMachine {

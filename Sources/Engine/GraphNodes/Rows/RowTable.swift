@@ -59,7 +59,8 @@ public enum RowWrite: Equatable, Sendable {
   var isShared: Bool { if case .row(let row, _) = self { row.declared != nil } else { true } }
 }
 
-/// A node's own rows, and its copy of all that it shares with other nodes (docs/decisions/rows.md).
+/// A node's own rows, and its copy of all that it shares with other nodes
+/// (Sources/Engine/GraphNodes/README.md#why-rows-are-built-this-way).
 public struct RowTable: Equatable, Sendable {
   private struct Candidate: Equatable, Indexed, Fingerprintable, Sendable {
     enum Column: Int, CaseIterable { case row }

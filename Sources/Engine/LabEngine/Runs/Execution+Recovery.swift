@@ -58,7 +58,7 @@ extension ParkedMessage {
 }
 
 /// Tests whether parked and waiting work can be finished, by acting as an operator would
-/// (docs/outages.md#the-recovery).
+/// (docs/expectations-reference.md#the-recovery).
 extension Execution {
   package enum RecoveryMode: Sendable {
     /// The recovery is tried on a copy. It becomes part of the run only if it breaks an expectation, so that a run

@@ -13,7 +13,7 @@ import Simulation
 ///
 /// Equal rounds alone do not show that the loop goes on: a counter that no observation reports could reach its limit.
 /// So a round counts only if it leaves no backlog and touches nothing with such a counter
-/// (docs/decisions/kernel.md#endless-redelivery-is-skipped).
+/// (Sources/Kernel/README.md#endless-redelivery-is-skipped).
 struct RedeliveryLoop: Sendable {
   typealias Mark = Simulator<LabMachine>.Mark
 

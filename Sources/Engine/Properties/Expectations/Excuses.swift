@@ -2,7 +2,8 @@ import MachineContract
 import Primitives
 import ProgressGraph
 
-/// Looks for the evidence that excuses a violation (docs/judge.md). Most runs never ask, so it is lazy.
+/// Looks for the evidence that excuses a violation (Tests/Engine/OutcomeTests/README.md). Most runs never ask, so it is
+/// lazy.
 ///
 /// `parked` and `waiting` do not ask whether the work would ever finish. The recovery tests that, and after it they
 /// excuse nothing.

@@ -2,7 +2,8 @@ public import MachineContract
 public import Primitives
 import ProgressGraph
 
-/// What a run showed when it first came to rest, before its recovery (docs/judge.md#the-recovery).
+/// What a run showed when it first came to rest, before its recovery
+/// (Tests/Engine/OutcomeTests/README.md#the-recovery).
 public struct FirstRest: Sendable {
   let judgement: Judgement
   /// The triggers whose retries a fault outlasted. A redrive erases the evidence of that. For lookup only.

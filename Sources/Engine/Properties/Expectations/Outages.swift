@@ -2,7 +2,8 @@ import MachineContract
 public import Primitives
 import ProgressGraph
 
-/// Decides which unfinished work is acceptable after long faults (docs/faults.md#faults-that-outlast-the-retries).
+/// Decides which unfinished work is acceptable after long faults
+/// (Tests/Engine/LabEngineTests/README.md#faults-that-outlast-the-retries).
 ///
 /// Whether unfinished work is acceptable depends on the outage's length and on which work ran out of attempts.
 extension Evidence {

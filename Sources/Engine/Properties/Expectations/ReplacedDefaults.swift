@@ -1,7 +1,8 @@
 public import Primitives
 public import ProgressGraph
 
-/// A run breaks a default that a list of the file has replaced (docs/judge.md#replaced-defaults). It is only a warning.
+/// A run breaks a default that a list of the file has replaced (Tests/Engine/OutcomeTests/README.md#replaced-defaults).
+/// It is only a warning.
 public struct UnlistedViolation: Hashable, Sendable {
   public enum Subject: Hashable, Sendable {
     /// An effect happens twice.

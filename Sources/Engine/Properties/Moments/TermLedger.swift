@@ -2,7 +2,8 @@ import MachineContract
 import Primitives
 import ProgressGraph
 
-/// Follows the terms of implications through a run, and tests `always` (docs/judge.md#at-every-moment).
+/// Follows the terms of implications through a run, and tests `always`
+/// (Tests/Engine/OutcomeTests/README.md#at-every-moment).
 ///
 /// It keeps one fact for each term and value, so a run that repeats itself does not make it grow.
 struct TermLedger: Sendable {

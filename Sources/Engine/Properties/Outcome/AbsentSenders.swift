@@ -3,7 +3,7 @@ import Primitives
 import ProgressGraph
 
 /// Recognizes a run that has not ended because it leaves out an entry point
-/// (docs/search.md#signals-from-another-entry-point).
+/// (docs/pass.md#signals-from-another-entry-point).
 extension Evidence {
   /// True if work waits for a signal that only a further request would send.
   func awaitsAbsentSender(of links: [SignalLink]) -> Bool {

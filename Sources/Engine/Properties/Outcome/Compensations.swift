@@ -2,7 +2,7 @@ import MachineContract
 import Primitives
 import ProgressGraph
 
-/// Decides which effects were undone (docs/judge.md#an-undone-effect).
+/// Decides which effects were undone (Tests/Engine/OutcomeTests/README.md#an-undone-effect).
 ///
 /// A compensation counts only after the effect's last application: an undo that races a late success undoes nothing.
 struct Compensations {

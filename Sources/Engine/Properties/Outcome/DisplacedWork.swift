@@ -2,7 +2,7 @@ import MachineContract
 import Primitives
 import ProgressGraph
 
-/// Work that `busy` has replaced, or joined to another run (docs/judge.md#a-second-start).
+/// Work that `busy` has replaced, or joined to another run (Tests/Engine/OutcomeTests/README.md#a-second-start).
 extension Evidence {
   /// True for work that is no longer owed because of other work: it was displaced, or its own trigger cancelled it.
   func isWithdrawn(_ work: WorkRecord) -> Bool { work.isDisplaced || isCancelled(work) }

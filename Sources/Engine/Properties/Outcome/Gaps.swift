@@ -2,7 +2,7 @@ import MachineContract
 import Primitives
 import ProgressGraph
 
-/// A place where the flow to some effects ended (docs/judge.md#a-missing-effect).
+/// A place where the flow to some effects ended (Tests/Engine/OutcomeTests/README.md#a-missing-effect).
 struct Gap {
   /// Of several copies of one record, the lowest state counts.
   enum State: Comparable {

@@ -3,7 +3,7 @@ import Primitives
 import ProgressGraph
 
 /// The effects, messages and calls that a piece of work has not done, and that lie on its path
-/// (docs/judge.md#half-done-work).
+/// (Tests/Engine/OutcomeTests/README.md#half-done-work).
 ///
 /// The path follows the branches that the run has recorded. It also leads through each effect that an earlier attempt
 /// has left, since that effect needs the steps after it.

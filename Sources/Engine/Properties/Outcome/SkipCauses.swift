@@ -14,7 +14,8 @@ struct SkipCause {
   let hasActed: Bool
 }
 
-/// What a branch that leaves a step out means for the effects behind that step (docs/judge.md#why-work-skipped-it).
+/// What a branch that leaves a step out means for the effects behind that step
+/// (Tests/Engine/OutcomeTests/README.md#why-work-skipped-it).
 enum Blame: Comparable {
   /// It leaves them to the attempt that wrote the row.
   case otherAttempt

@@ -2,7 +2,7 @@ import MachineContract
 public import Primitives
 import ProgressGraph
 
-/// A dead letter whose consumers have done more than raise an alert (docs/judge.md#a-takeover).
+/// A dead letter whose consumers have done more than raise an alert (Tests/Engine/OutcomeTests/README.md#a-takeover).
 public struct Takeover: Equatable, Sendable {
   /// The channel, id and consumer of the record that was parked.
   public let channel: ChannelID

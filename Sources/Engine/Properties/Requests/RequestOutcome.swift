@@ -1,7 +1,7 @@
 public import Primitives
 public import ProgressGraph
 
-/// What became of a request, and what its caller knows of that (docs/pass.md#results).
+/// What became of a request, and what its caller knows of that (docs/reports.md#results).
 public struct RequestOutcome: Hashable, Sendable {
   /// What a report should add to the result.
   public enum Circumstance: String, Codable, Sendable {
@@ -13,7 +13,7 @@ public struct RequestOutcome: Hashable, Sendable {
     case strayDeadLetter
   }
 
-  /// What the recovery made of a parked request (docs/judge.md#the-recovery).
+  /// What the recovery made of a parked request (Tests/Engine/OutcomeTests/README.md#the-recovery).
   public struct Recovery: Hashable, Codable, Sendable {
     public let result: RequestResult
     public let breaksExpectation: Bool

@@ -2,7 +2,7 @@ import MachineContract
 import Primitives
 import ProgressGraph
 
-/// Reads the result of each request from the outcome of a settled run (docs/judge.md#results).
+/// Reads the result of each request from the outcome of a settled run (Tests/Engine/OutcomeTests/README.md#results).
 final class RequestResults {
   private let outcome: Outcome
   private let excuses: Excuses

@@ -2,7 +2,8 @@ import MachineContract
 import Primitives
 import ProgressGraph
 
-/// Finds the expired row that led to an anomaly (docs/judge.md#a-row-that-forgets). It changes no verdict.
+/// Finds the expired row that led to an anomaly (Tests/Engine/OutcomeTests/README.md#a-row-that-forgets). It changes no
+/// verdict.
 ///
 /// It reads the ledger, so a report needs no trace to name the row. Rows are positions in `Graph.rows`.
 struct ExpiryCauses {

@@ -3,7 +3,7 @@ import Primitives
 import ProgressGraph
 
 /// The shadow of a row is the state that it would have if it never expired, survived every crash, and had one copy for
-/// all instances. It shows which branches work has missed (docs/judge.md#a-row-that-forgets).
+/// all instances. It shows which branches work has missed (Tests/Engine/OutcomeTests/README.md#a-row-that-forgets).
 struct ShadowRows: Sendable {
   struct Shadow: Fingerprintable, Sendable {
     var state: RowState

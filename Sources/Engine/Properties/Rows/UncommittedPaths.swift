@@ -5,7 +5,7 @@ import ProgressGraph
 /// The paths that the work of stream jobs had taken before its attempts since the last checkpoint.
 ///
 /// `WorkRecord` merges all attempts. A replay can meet other states than the attempt that was rewound, and the
-/// branches of that one must neither owe nor excuse anything (docs/judge.md#rows-in-a-node).
+/// branches of that one must neither owe nor excuse anything (Tests/Engine/OutcomeTests/README.md#rows-in-a-node).
 struct UncommittedPaths: Sendable {
   struct Path: Sendable {
     let begun: IdentifierSet<StepID>

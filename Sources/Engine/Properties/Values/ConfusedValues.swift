@@ -22,7 +22,7 @@ func confusedValues(_ evidence: Evidence) -> [Anomaly] {
   }
 }
 
-/// Decides whether work was taken for that of another value (docs/judge.md#why-work-skipped-it).
+/// Decides whether work was taken for that of another value (Tests/Engine/OutcomeTests/README.md#why-work-skipped-it).
 extension Evidence {
   /// True if the key that a receiver recognised at this step does not tell the values of the effect apart.
   ///

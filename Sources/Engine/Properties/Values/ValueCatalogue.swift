@@ -1,7 +1,7 @@
 import Primitives
 import ProgressGraph
 
-/// The values of the effects under one load (docs/judge.md#the-value-of-an-effect).
+/// The values of the effects under one load (Tests/Engine/OutcomeTests/README.md#the-value-of-an-effect).
 struct ValueCatalogue: Sendable {
   /// The field that counts each effect, if it is not its request. For lookup only.
   private(set) var fields: [NameID: NameID] = [:]

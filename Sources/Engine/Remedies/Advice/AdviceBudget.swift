@@ -1,6 +1,7 @@
 public import Results
 
-/// The work that all advice on one check may take, with its search for a fix (docs/remedies.md#what-would-help).
+/// The work that all advice on one check may take, with its search for a fix
+/// (Sources/Engine/Remedies/README.md#advice).
 ///
 /// It is counted in simulator actions, because a time limit would make reports nondeterministic.
 public struct AdviceBudget: Sendable {

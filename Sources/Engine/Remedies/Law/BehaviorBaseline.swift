@@ -5,7 +5,8 @@ import ProgressGraph
 import Results
 import Searching
 
-/// What the unedited design does without a fault, which a remedy has to keep (docs/remedies.md#what-a-remedy-keeps).
+/// What the unedited design does without a fault, which a remedy has to keep
+/// (Tests/Engine/RemediesTests/README.md#what-a-remedy-keeps).
 ///
 /// It runs each branch of each entry point: for one request, and for two in turn that share one field. Requests that
 /// overlap are left to `HarmBaseline`, because any edit changes which of them wins a race.

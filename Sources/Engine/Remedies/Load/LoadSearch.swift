@@ -66,7 +66,8 @@ extension Lab {
   }
 }
 
-/// The phases of `headway load` (docs/load-reference.md#the-search). Jobs are independent: threads affect only speed.
+/// The phases of `headway load` (Sources/Engine/Remedies/README.md#the-load-search). Jobs are independent: threads
+/// affect only speed.
 private struct LoadSearch {
   typealias Trial = LoadStudy.Trial
 

@@ -5,7 +5,8 @@ import ProgressGraph
 import Properties
 import Results
 
-/// Decides early whether a system recovers, from samples of its metrics (docs/load-reference.md#the-search).
+/// Decides early whether a system recovers, from samples of its metrics
+/// (Sources/Engine/Remedies/README.md#the-load-search).
 struct Recovery {
   struct Sample {
     let time: SimInstant

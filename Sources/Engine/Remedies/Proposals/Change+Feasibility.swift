@@ -5,7 +5,8 @@ import Primitives
 import ProgressGraph
 
 extension Change {
-  /// True if the team that owns the design can carry this edit out (docs/remedies.md#what-is-never-proposed).
+  /// True if the team that owns the design can carry this edit out
+  /// (Tests/Engine/RemediesTests/README.md#what-is-never-proposed).
   func isFeasible(in graph: Graph) -> Bool {
     guard !graph.isOnPlatform || kind.fitsTemplates else { return false }
     return operations.allSatisfy { operation in

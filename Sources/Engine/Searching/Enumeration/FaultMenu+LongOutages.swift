@@ -4,8 +4,8 @@ package import Primitives
 package import ProgressGraph
 import Simulation
 
-/// Faults that outlast every deadline of the design (docs/search.md#why-these-faults-are-enough). The fault search
-/// runs each long fault first, and derives from that run which shorter durations are worth trying.
+/// Faults that outlast every deadline of the design (Sources/Engine/Searching/README.md#why-these-faults-are-enough).
+/// The fault search runs each long fault first, and derives from that run which shorter durations are worth trying.
 extension FaultMenu {
   /// A copy of the fault that lasts as long as the search allows; nil if the fault is already that long.
   func prolonged(_ short: FaultSite.Offer) -> FaultSite.Offer? {

@@ -5,7 +5,7 @@ import MachineContract
 package import Primitives
 import ProgressGraph
 
-/// What can be done to a graph at one place of a run, as the search tries it (docs/commands.md#check): which faults,
+/// What can be done to a graph at one place of a run, as the search tries it (docs/pass.md): which faults,
 /// and how long they last. Made once per graph.
 package final class FaultMenu: Sendable {
   /// Where a fault stands in the list of a graph's faults: an order that depends on the file alone, whatever run a

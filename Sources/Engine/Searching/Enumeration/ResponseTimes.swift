@@ -7,7 +7,7 @@ import ProgressGraph
 import Results
 import Simulation
 
-/// The times at which the person at one wait answers in a search (docs/search.md#people).
+/// The times at which the person at one wait answers in a search (Sources/Engine/Searching/README.md#people).
 ///
 /// A run with the latest possible answer shows which deadlines pass during the wait.
 struct ResponseTimes {

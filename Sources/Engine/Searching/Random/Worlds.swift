@@ -3,7 +3,7 @@ import LabEngine
 import Primitives
 import ProgressGraph
 
-/// All that is drawn for a random run, other than its faults (docs/search.md#the-random-round).
+/// All that is drawn for a random run, other than its faults (Sources/Engine/Searching/README.md#the-random-round).
 struct World: Sendable {
   let setup: RunSetup
   /// Only response times. The branches are decided as the run comes to them.

@@ -7,7 +7,7 @@ import Results
 import Simulation
 
 /// Races a second start, or a signal from another entry point, with each step of an open run
-/// (docs/search.md#a-second-arrival).
+/// (Sources/Engine/Searching/README.md#a-second-arrival).
 ///
 /// A run in which that work comes last shows the steps. Each of them is then a run of its own, under one or two holds.
 final class ArrivalSearch {

@@ -9,7 +9,7 @@ import Results
 import Simulation
 
 /// Work that can meet an open run, and the holds that make it arrive at each step of that run
-/// (docs/search.md#a-second-arrival).
+/// (Sources/Engine/Searching/README.md#a-second-arrival).
 struct LateArrival: Hashable, Sendable {
   /// A step of the earlier work at which this work can arrive.
   struct Moment {

@@ -5,7 +5,7 @@ public import ProgressGraph
 public import Results
 public import Tracing
 
-/// From a recorded trace to a saved run (docs/lab-reference.md#a-recorded-trace).
+/// From a recorded trace to a saved run (docs/lab.md#a-recorded-trace).
 extension Lab {
   /// Searches for the run with the fewest faults that has every attempt and try of a trace.
   ///

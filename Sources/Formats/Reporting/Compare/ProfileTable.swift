@@ -7,7 +7,7 @@ import Results
 import Text
 
 extension Comparison {
-  /// The table with a column for each design (docs/compare-reference.md#the-table-of-designs); nil without profiles.
+  /// The table with a column for each design (docs/compare.md#which-design); nil without profiles.
   var table: FactTable? {
     guard !profiles.isEmpty else { return nil }
     var questions: [(String, (DesignProfile) -> FactTable.Cell)] = [

@@ -3,7 +3,7 @@ import Properties
 import Results
 
 /// What each anomaly code says in a sentence about one subject, and what cures it: the definitions of
-/// docs/semantics.md#anomaly-codes, for people who have not read them.
+/// docs/glossary.md#anomaly-codes, for people who have not read them.
 struct AnomalyWording {
   let code: AnomalyCode
   /// What one run showed; nil for what the code means in any.

@@ -5,16 +5,6 @@ import Properties
 public import Results
 
 /// A report as one JSON object, `headway.report/1`: the contract of docs/json.md.
-///
-/// Keys beyond that page, all additions: `logs`, `complete`, `rulesOff` where design rules are switched off and,
-/// within a graph, `checks`, `replay` and `weakened`, the logs with the knobs that the file has weakened; within a
-/// finding `endLine`, `endColumn`, `because`, the waiver's reason, `related` places and `shownBy`, the violation of
-/// the search that shows it; within a diagnostic about an argument, and a finding about a baseline, `file`; within a
-/// scenario `faults`, `violated`, `complete`; within a violation `expectations` and, for a random schedule, its
-/// `seed`; within an expectation `scenario`; within a search `seeds`, `interleavings` and `gap`, why it is not
-/// complete; within a graph `coverage` and, for saved runs beside it, `regressions`; and `known` within whatever the
-/// baseline lists. `search` is `null` where none was made. What was read and what was not is there only for
-/// infrastructure files.
 public enum ReportJSON {
   public static func bytes(of report: Report) -> [UInt8] {
     JSONWriter.document(schema: "headway.report/1") { writer in

@@ -2,7 +2,7 @@ import Documents
 import Primitives
 import Results
 
-/// Writes a scenario's `load` object in the JSON report (docs/load-reference.md#json). Times are in microseconds.
+/// Writes a scenario's `load` object in the JSON report (docs/load.md#json). Times are in microseconds.
 extension JSONWriter {
   private static let slots = 120
 

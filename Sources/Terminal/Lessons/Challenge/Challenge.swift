@@ -3,7 +3,8 @@ import Primitives
 public import Stepping
 import Text
 
-/// What makes a lesson of one step a challenge: any solution counts, for a score (docs/lab-reference.md#challenges).
+/// What makes a lesson of one step a challenge: any solution counts, for a score
+/// (Sources/Terminal/Lessons/README.md#challenges).
 public struct Challenge: Equatable, Sendable {
   public enum Unit: String, CaseIterable, Sendable {
     /// The learner changes the design until its expectations and scenarios hold.

@@ -4,7 +4,8 @@ import ProgressGraph
 import Results
 import Testing
 
-/// Method: small designs run under one fault, and the result is the one that docs/pass.md#results defines.
+/// Method: small designs run under one fault, and the result is the one that
+/// Tests/Engine/CheckingTests/README.md#results defines.
 @Suite struct RequestResultTests {
   private static let outage = "{down: pay, at: 0s, for: 10m}"
   private static let parking = "max_deliveries: 2, dlq: true, redrive: ops"

@@ -6,7 +6,7 @@ import Results
 
 /// Tells whether an edited design still does what the original does.
 ///
-/// It is the reference for docs/remedies.md, so it must not import `Remedies` or follow its code. Both designs
+/// It is the reference for docs/fix.md, so it must not import `Remedies` or follow its code. Both designs
 /// get two requests, one after the other, that share no field, each field that they can share, and all of those.
 struct BehaviorJudge {
   /// One way in which the edited design differs.

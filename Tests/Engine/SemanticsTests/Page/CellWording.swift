@@ -1,4 +1,5 @@
-// What docs/failure-tables.md calls each cell. The outcome is always the one that the cell's test compares a run with.
+// What Tests/Engine/failure-tables.md calls each cell. The outcome is always the one that the cell's test compares a
+// run with.
 
 private let keyed = "effects have a `key`"
 private let noEffect = "no effect yet"

@@ -2,11 +2,11 @@ import LabTesting
 import ProgressGraph
 import Testing
 
-/// The tables of docs/failure-tables.md are the cells that the other suites run. `HEADWAY_ACCEPT=1` rewrites them.
+/// The failure tables are the cells that the other suites run. `HEADWAY_ACCEPT=1` rewrites them.
 ///
 /// Method: the page's prose is written by hand; each table stands below a comment that names it.
 @Suite(.serialized) struct SemanticsPageTests {
-  private let path = Repository.path("docs/failure-tables.md")
+  private let path = Repository.path("Tests/Engine/failure-tables.md")
 
   private static var tables: KeyValuePairs<String, FailureTable> {
     [
@@ -35,13 +35,13 @@ import Testing
     }
     if TextFile.acceptsChanges { #expect(TextFile.write(lines.joined(separator: "\n"), to: path)) }
     let changes = Array(lines.difference(from: try page(at: path)))
-    #expect(changes.isEmpty, "docs/failure-tables.md is stale: rewrite it with HEADWAY_ACCEPT=1")
+    #expect(changes.isEmpty, "Tests/Engine/failure-tables.md is stale: rewrite it with HEADWAY_ACCEPT=1")
   }
 
-  @Test func `every anomaly code is defined once`() throws {
-    let lines = try page(at: Repository.path("docs/semantics.md"))
+  @Test func `every anomaly code has an example`() throws {
+    let lines = try page(at: Repository.path("docs/glossary.md"))
     let section = lines.drop { $0 != "## Anomaly codes" }.dropFirst().prefix { !$0.hasPrefix("#") }
-    let codes = section.filter { $0.hasPrefix("| [`") }.map { String($0.split(separator: "`")[1]) }
+    let codes = section.filter { $0.hasPrefix("| `") }.map { String($0.split(separator: "`")[1]) }
     #expect(codes == AnomalyCode.allCases.map(\.rawValue))
   }
 

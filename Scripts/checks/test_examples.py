@@ -1,0 +1,64 @@
+"""Method: a page with one example goes through the real check and the real program, as it is and made false."""
+
+import subprocess
+import tempfile
+import unittest
+from pathlib import Path
+
+DESIGN = """\
+```yaml shop.yaml
+nodes:
+  web: {kind: client, do: [{call: pay, retry: 2}]}
+  pay: {do: [{effect: charge}]}
+```
+"""
+LOST_REPLY = "`{drop: pay -> web}`"
+
+
+def holds(header: str, row: str, marker: str = "shop.yaml") -> bool:
+    table = f"| {header} |\n|{'---|' * len(header.split('|'))}\n| {row} |\n"
+    with tempfile.NamedTemporaryFile("w", suffix=".md") as page:
+        page.write(f"{DESIGN}\n<!-- examples: {marker} -->\n\n{table}")
+        page.flush()
+        ended = subprocess.run([Path(__file__).with_name("page"), page.name], capture_output=True, check=False)
+    assert ended.stdout.endswith(b" failed\n"), ended.stderr
+    return ended.returncode == 0
+
+
+class ExampleTests(unittest.TestCase):
+    def test_a_true_example_passes(self) -> None:
+        for header, row in [
+            ("edit | `check`", "none | FAIL `DUP`"),
+            ("edit | `check`", "`{effect: charge, key: id}` | PASS"),
+            ("edit | `check`", "`pay: {work: idempotent}` | PASS"),
+            ("fault | `run`", f"{LOST_REPLY} | `DUP`, `done`"),
+            ("edit | fault | `run`", f"`{{effect: charge, key: id}}` | {LOST_REPLY} | PASS"),
+        ]:
+            with self.subTest(row):
+                self.assertTrue(holds(header, row))
+        self.assertTrue(holds("edit | `check`", "`{effect: mail, key: id}` | PASS", "shop.yaml, steps of pay"))
+
+    def test_a_false_example_fails(self) -> None:
+        for header, row in [
+            ("edit | `check`", "none | PASS"),
+            ("edit | `check`", "none | FAIL"),
+            ("edit | `check`", "none | FAIL `DUP`, `LOST`"),
+            ("edit | `check`", "none | FAIL `DUP`, `HW101`"),
+            ("edit | `check`", "`{effect: charge, key: id}` | FAIL `DUP`"),
+            ("fault | `run`", f"{LOST_REPLY} | `DUP`, `parked`"),
+        ]:
+            with self.subTest(row):
+                self.assertFalse(holds(header, row))
+
+    def test_an_example_that_shows_nothing_fails(self) -> None:
+        for header, row in [
+            ("edit | `check`", "`{effect: charge}` | FAIL `DUP`"),
+            ("edit | `check`", "`{effect: mail}` | FAIL `DUP`"),
+            ("edit | `check`", "`pay: {wrok: idempotent}` | FAIL `DUP`"),
+            ("edit | `check`", "`pay: {work: idempotent}` | it holds"),
+            ("edit | verdict", "`pay: {work: idempotent}` | PASS"),
+            ("fault | `run`", "`{drop: pay -> web, nth: 9}` | PASS"),
+        ]:
+            with self.subTest(row):
+                self.assertFalse(holds(header, row))
+        self.assertFalse(holds("edit | `check`", "none | FAIL `DUP`", "missing.yaml"))

@@ -1,7 +1,7 @@
 package import Primitives
 package import ProgressGraph
 
-/// A timer whose firings scan rows, branch on them or set their state, directly or through calls and messages.
+/// A timer whose firings scan rows, branch on them or write them, directly or through calls and messages.
 package struct Poller: Sendable {
   package let handler: HandlerID
   /// Nil unless all its steps are scans, so that a firing without a match does nothing.
@@ -9,8 +9,9 @@ package struct Poller: Sendable {
   package let leadsToScan: Bool
   /// The fields of the rows that it branches on. A firing meets other work only if the load shares one of them.
   package let fields: [NameID]
-  /// The fields of the rows whose state it sets. Empty if it moves a counter, which each further firing would change.
-  let setFields: [NameID]
+  /// The fields of the rows that it writes.
+  let writtenFields: [NameID]
+  let movesCounter: Bool
 
   static func all(in index: GraphIndex) -> [Poller] {
     let graph = index.graph
@@ -34,9 +35,9 @@ package struct Poller: Sendable {
     leadsToScan = steps.contains(where: \.isScan)
     fields = tests.compactMap(\.row?.field)
     let writes = steps.filter(\.writesRow).compactMap(\.row)
-    let movesCounter = writes.contains { if case .add = $0.change { true } else { false } }
-    setFields = movesCounter ? [] : writes.map(\.field)
-    guard leadsToScan || !fields.isEmpty || !setFields.isEmpty else { return nil }
+    movesCounter = writes.contains { if case .add = $0.change { true } else { false } }
+    writtenFields = writes.map(\.field)
+    guard leadsToScan || !fields.isEmpty || !writes.isEmpty else { return nil }
   }
 }
 
@@ -44,14 +45,21 @@ extension Deployment {
   /// The timers that keep firing under this deployment's load.
   package var pollers: [Poller] { sharedRows.pollers.filter(polls) }
 
-  /// Adds the timers that only set rows, if a request or an answer can come after their one firing for each request.
+  /// Adds the timers that are outlasted, unless each further firing would move a counter.
   package func pollers(under load: Load) -> [Poller] {
-    sharedRows.pollers.filter { poller in
-      guard !polls(poller) else { return true }
-      let periods = graph[poller.handler].triggers.compactMap(\.period)
-      let isOutlasted = hasResponseTimes || load.isSpaced && periods.allSatisfy { $0 < load.every }
-      return isOutlasted && poller.setFields.contains { isShared[$0.index] }
-    }
+    sharedRows.pollers.filter { polls($0) || isOutlasted($0, by: load) && !$0.movesCounter }
+  }
+
+  /// True if such a timer with a counter stops firing too early.
+  package func outlastsCountingTimer(under load: Load) -> Bool {
+    sharedRows.pollers.contains { $0.movesCounter && !polls($0) && isOutlasted($0, by: load) }
+  }
+
+  /// True if a request or an answer can write its rows after its one firing for each request.
+  private func isOutlasted(_ timer: Poller, by load: Load) -> Bool {
+    guard timer.writtenFields.contains(where: { isShared[$0.index] }) else { return false }
+    let periods = graph[timer.handler].triggers.compactMap(\.period)
+    return hasResponseTimes || load.isSpaced && periods.allSatisfy { $0 < load.every }
   }
 
   private func polls(_ poller: Poller) -> Bool { poller.leadsToScan || poller.fields.contains { isShared[$0.index] } }

@@ -65,6 +65,9 @@ struct Horizon: Sendable {
     }
   }
 
+  /// When work first began to wait for an operator.
+  private(set) var firstParking: SimInstant?
+
   private var graph: Graph { @inline(__always) _read { yield deployment.graph } }
 
   init(_ deployment: Deployment, load: Load) {
@@ -91,7 +94,7 @@ struct Horizon: Sendable {
   mutating func postpone(until instant: SimInstant) { start = max(start, instant) }
 
   var hasTimersToAwait: Bool {
-    hasDeadlines || isAwaited(longestTimeout) || graph.steps.contains { $0.verb.category == .wait }
+    hasDeadlines || longestTimeout != nil || graph.steps.contains { $0.verb.category == .wait }
   }
 
   /// Moves the horizon behind the pending timer of a wait, a `within` or a timeout, and returns false if it stays.
@@ -118,7 +121,8 @@ struct Horizon: Sendable {
     return machine.node?.wait(endedBy: own).flatMap(longestWait)
   }
 
-  private var longestTimeout: SimDuration? { graph.stepIDs.map(attemptTimeout).max() }
+  /// Nil unless it is long. Calls that go round in circles always have a timeout pending.
+  private var longestTimeout: SimDuration? { graph.stepIDs.map(attemptTimeout).filter(Self.isLong).max() }
 
   /// A fault that strikes at a step is not known before, and may fail an attempt whose long backoff is already set.
   @inline(__always)
@@ -174,10 +178,11 @@ struct Horizon: Sendable {
     case .effect(let effect):
       let wait = deployment[effect.step].sendDelay
       if wait > .zero, !hasComeRound(effect.unit) { postpone(Place(effect.unit, effect.step), until: now + wait) }
+    case .parked, .suspended: firstParking = firstParking ?? now
     case .attached, .accepted, .performed, .ended, .replayed, .finished, .checkpointed, .rewound, .failed,
       .strandFailed, .aborted, .compensating, .timedOut, .signalled, .signalTaken, .deduplicated, .outdated, .read,
-      .called, .answered, .callFailed, .replied, .replyIgnored, .stored, .leaseExpired, .acknowledged, .parked,
-      .dropped, .expired, .started, .due, .missed, .suspended, .checkpointStored, .outputAborted, .storedAgain,
+      .called, .answered, .callFailed, .replied, .replyIgnored, .stored, .leaseExpired, .acknowledged,
+      .dropped, .expired, .started, .due, .missed, .checkpointStored, .outputAborted, .storedAgain,
       .passedOver, .client, .row, .rowUpdated, .recovery, .control, .secondStart:
       break
     }

@@ -267,13 +267,17 @@ public struct Judgement: Equatable, Sendable {
   /// True if there is any violation, with or without an excuse.
   package var hasViolation: Bool { expectations.contains { !$0.violatedBy.isEmpty || !$0.excuses.isEmpty } }
 
-  /// Drops all but the effects and decisions that were repeated before the recovery. No operator can take those back.
-  package mutating func keepOnlyRepeats() {
-    func isRepeat(_ anomaly: Anomaly) -> Bool { [.dup, .diverge].contains(anomaly.code) && anomaly.recovery == nil }
-    anomalies = anomalies.filter(isRepeat)
+  /// Drops all but what has happened before the recovery, and what no later work could take back.
+  package mutating func keepOnlyLastingHarm(in graph: Graph) {
+    func isLasting(_ anomaly: Anomaly) -> Bool {
+      guard anomaly.recovery == nil else { return false }
+      if case .implication(let position) = anomaly.subject { return graph.expectations.implies[position].isAlways }
+      return [.dup, .diverge, .ooo, .stale, .state].contains(anomaly.code)
+    }
+    anomalies = anomalies.filter(isLasting)
     expectations = expectations.map { result in
-      let repeats = result.violatedBy.filter { $0.anomaly.map(isRepeat) == true }
-      return ExpectationResult(expectation: result.expectation, violatedBy: repeats)
+      let lasting = result.violatedBy.filter { $0.anomaly.map(isLasting) == true }
+      return ExpectationResult(expectation: result.expectation, violatedBy: lasting)
     }
     (failures, requests, unlisted) = ([], [], [])
   }

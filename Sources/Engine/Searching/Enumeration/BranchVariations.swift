@@ -18,8 +18,6 @@ struct BranchVariations {
     var isRace = false
     /// True if its only hold is a `LateArrival.holdUntilRest`. Decisions after that hold are not varied.
     var hasLateArrival = false
-    /// True if its second request comes long after the first has come to rest.
-    var hasIdleTime = false
     /// Of a second arrival or a variation: the actions that get faults. Other ways stand for the rest.
     var faultedActions: ClosedRange<Int>?
   }

@@ -219,7 +219,6 @@ struct RandomSearch: Sendable {
     var judged = SearchTally.Run(
       run, faults: run.faults, ranks: ranks, seed: world.setup.seed, choices: run.simulator.forced, way: number)
     judged.isRandom = true
-    judged.discountPostponedRecovery(of: run)
     guard purpose == .seeds else { return tally.takeFailures(of: judged, sharing: world.setup.same) }
     var own = usual.blankTally
     own.note(state: run.stateHash)

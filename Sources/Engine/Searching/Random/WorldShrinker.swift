@@ -72,7 +72,6 @@ struct WorldShrinker {
     guard !run.isStopped else { return nil }
     var judged = SearchTally.Run(run, faults: plan.faults, ranks: [], seed: plan.seed, choices: plan.choices, way: 0)
     judged.isRandom = true
-    judged.discountPostponedRecovery(of: run)
     return SearchTally.findings(in: judged).first { $0.thing == thing }?.sharing(setup.same)
   }
 

@@ -46,7 +46,6 @@ struct BranchRun {
     guard !execution.isStopped else { return }
     var run = SearchTally.Run(
       execution, faults: plan.holds, ranks: ranks, seed: setup.seed, choices: plan.choices, way: number)
-    if plan.hasIdleTime { run.discountPostponedRecovery(of: execution) }
     run.branches = taken.sorted { ($0.step, $0.option) < ($1.step, $1.option) }
     tally.coverage.take(execution.judge, struckBy: plan.holds)
     tally.take(run)

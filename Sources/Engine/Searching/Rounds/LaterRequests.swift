@@ -91,9 +91,8 @@ final class LaterRequests {
     if range.upperBound > pair.longestDistance { tally.omissions.add(.distantRequest) }
     for distance in distances(in: range, after: base, as: pair, pace: pace) {
       let setup = pair.setup.spaced(by: distance)
-      let first = BranchVariations.Plan(
-        choices: base.choices, holds: base.faults, hasIdleTime: distance > range.lowerBound)
-      var branches = BranchVariations(from: first, keeping: alone.simulator.choiceCount)
+      var branches = BranchVariations(
+        from: .init(choices: base.choices, holds: base.faults), keeping: alone.simulator.choiceCount)
       var combinations = 0
       while tally.isComplete {
         if branches.remaining == 0 { combinations += 1 }

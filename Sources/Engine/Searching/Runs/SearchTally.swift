@@ -1,3 +1,4 @@
+import GraphNodes
 package import LabEngine
 package import Primitives
 package import ProgressGraph
@@ -508,12 +509,7 @@ extension SearchTally.Run {
       judgement: run.judgement, faults: faults, ranks: ranks, steps: run.simulator.steps, seed: seed, choices: choices,
       way: way, starts: run.load.starts, load: run.load.isSpaced ? run.load.written : nil)
     isRaceOfLoad = run.isRaceOfLoad
-  }
-
-  /// The recovery waits for the last request, and a PASS assumes that an operator acts in time. So if parked work had
-  /// to wait long, only repeats count.
-  mutating func discountPostponedRecovery(of run: Execution) {
-    if run.recoveryStep != nil, run.load.isSpaced, run.load.every > .seconds(60) { judgement.keepOnlyRepeats() }
+    if run.hasUnrealisticEnd { judgement.keepOnlyLastingHarm(in: run.deployment.graph) }
   }
 }
 

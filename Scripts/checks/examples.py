@@ -19,6 +19,7 @@ from pathlib import Path
 from typing import Any
 
 import yaml
+
 from core_yaml import CoreLoader
 
 Tree = dict[str, Any]
@@ -28,7 +29,7 @@ FAULT_COLUMNS = ("fault", "options")
 COMMAND_COLUMNS = ("check", "run")
 SECTIONS = ("nodes", "channels", "rows")
 VERDICTS = {0: "PASS", 1: "FAIL", 3: "INCOMPLETE"}
-ANOMALY = re.compile(r"[A-Z]+")
+RESULT = re.compile(r"[a-z]+")
 
 
 class FalseExample(Exception):
@@ -37,6 +38,10 @@ class FalseExample(Exception):
 
 def cells(line: str) -> list[str]:
     return [cell.strip().replace(r"\|", "|") for cell in re.split(r"(?<!\\)\|", line.strip())[1:-1]]
+
+
+def prose(cell: str) -> str:
+    return re.sub(r"`[^`]*`", "", cell)
 
 
 def code_spans(cell: str) -> list[str]:
@@ -127,7 +132,11 @@ def findings(command: str, design: Tree, arguments: list[str]) -> tuple[str, set
         reasons = [ended.stderr, *(problem["message"] for problem in graph.get("diagnostics", []))]
         raise FalseExample(f"exit code {ended.returncode}: {' '.join(' '.join(reasons).split())}")
     others = {problem["code"] for problem in graph["problems"] + graph["diagnostics"]}
+    verdict = VERDICTS[ended.returncode]
     if command == "check":
+        states = {expectation["state"] for expectation in graph["expectations"]}
+        if verdict == "PASS" and states - {"held"}:
+            verdict = "KNOWN" if "broken" in states else "INCOMPLETE"
         anomalies = {violation["code"] for violation in (graph["search"] or {}).get("violations", [])}
     else:
         (run,) = graph["scenarios"]
@@ -135,21 +144,25 @@ def findings(command: str, design: Tree, arguments: list[str]) -> tuple[str, set
             raise FalseExample(f"the run never injects {', '.join(run['unstruck'])}")
         anomalies = set(run["outcome"] + run.get("unexplained", []))
         others |= {result["result"] for result in run["results"]}
-    return VERDICTS[ended.returncode], anomalies, others
+    return verdict, anomalies, others
 
 
 def compare(cell: str, verdict: str, anomalies: set[str], others: set[str]) -> None:
-    """A cell names all anomalies. It may also name the verdict, rules, warnings and results."""
+    """A cell names all anomalies. It may also name the verdict, some rules and warnings, and all results."""
     named = set(code_spans(cell))
-    stated = set(re.findall(r"\b(?:PASS|FAIL|INCOMPLETE)\b", re.sub(r"`[^`]*`", "", cell)))
-    named_anomalies = set(filter(ANOMALY.fullmatch, named))
+    stated = set(re.findall(r"\b[A-Z]{3,}\b", prose(cell)))
     if not named | stated:
         raise FalseExample("the row states no verdict, anomaly or result")
-    if stated - {verdict} or named_anomalies != anomalies or named - named_anomalies - others:
+    complete = anomalies | (set(filter(RESULT.fullmatch, others)) if any(map(RESULT.fullmatch, named)) else set())
+    if stated - {verdict} or not complete <= named <= anomalies | others:
         raise FalseExample(f"it states {cell}, and has {' '.join([verdict, *sorted(anomalies | others)])}")
 
 
 def check_row(row: dict[str, str], text: str, node: str | None) -> None:
+    for name, cell in row.items():
+        is_input = name in EDIT_COLUMNS + FAULT_COLUMNS
+        if "{" in prose(cell) or not is_input and any(span.startswith("{") for span in code_spans(cell)):
+            raise FalseExample(f"the edit or fault under `{name}` would not be applied")
     design = edited(text, [span for name in EDIT_COLUMNS for span in code_spans(row.get(name, ""))], node)
     arguments = [word for name in FAULT_COLUMNS for word in options(row.get(name, ""))]
     commands = [command for command in COMMAND_COLUMNS if command in row]
@@ -164,7 +177,7 @@ def main() -> None:
     text = Path(sys.argv[1]).read_text(encoding="utf-8")
     node = sys.argv[2] if len(sys.argv) > 2 else None
     lines = sys.stdin.read().splitlines()
-    if len(lines) < 3:
+    if len(lines) < 3 or not re.fullmatch(r"[-| ]+", lines[1]):
         print("FAIL 0 no table follows")
         return
     header = [name.strip("`") for name in cells(lines[0])]

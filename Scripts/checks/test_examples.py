@@ -15,14 +15,18 @@ nodes:
 LOST_REPLY = "`{drop: pay -> web}`"
 
 
-def holds(header: str, row: str, marker: str = "shop.yaml") -> bool:
-    table = f"| {header} |\n|{'---|' * len(header.split('|'))}\n| {row} |\n"
+def passes(text: str) -> bool:
     with tempfile.NamedTemporaryFile("w", suffix=".md") as page:
-        page.write(f"{DESIGN}\n<!-- examples: {marker} -->\n\n{table}")
+        page.write(text)
         page.flush()
         ended = subprocess.run([Path(__file__).with_name("page"), page.name], capture_output=True, check=False)
     assert ended.stdout.endswith(b" failed\n"), ended.stderr
     return ended.returncode == 0
+
+
+def holds(header: str, row: str, marker: str = "shop.yaml") -> bool:
+    table = f"| {header} |\n|{'---|' * len(header.split('|'))}\n| {row} |\n"
+    return passes(f"{DESIGN}\n<!-- examples: {marker} -->\n\n{table}")
 
 
 class ExampleTests(unittest.TestCase):
@@ -46,6 +50,8 @@ class ExampleTests(unittest.TestCase):
             ("edit | `check`", "none | FAIL `DUP`, `HW101`"),
             ("edit | `check`", "`{effect: charge, key: id}` | FAIL `DUP`"),
             ("fault | `run`", f"{LOST_REPLY} | `DUP`, `parked`"),
+            ("fault | `run`", "`{crash: pay, before: charge, restart: never}` | PASS, with DUP"),
+            ("edit | `check`", "`pay: {do: [{stop: closed}, {effect: charge}]}` `expect: {once: [charge]}` | PASS"),
         ]:
             with self.subTest(row):
                 self.assertFalse(holds(header, row))
@@ -58,7 +64,15 @@ class ExampleTests(unittest.TestCase):
             ("edit | `check`", "`pay: {work: idempotent}` | it holds"),
             ("edit | verdict", "`pay: {work: idempotent}` | PASS"),
             ("fault | `run`", "`{drop: pay -> web, nth: 9}` | PASS"),
+            ("faults | `run`", f"{LOST_REPLY} | PASS"),
+            ("fault | `run`", "{drop: pay -> web} | PASS"),
+            ("edit | `check`", "none | FAIL `DUP` |\n\n| none | PASS"),
         ]:
             with self.subTest(row):
                 self.assertFalse(holds(header, row))
         self.assertFalse(holds("edit | `check`", "none | FAIL `DUP`", "missing.yaml"))
+        self.assertFalse(holds("edit | `check`", "none | PASS", "shop.yaml-->\n<!--"))
+
+    def test_a_hidden_command_is_compared_with_its_block(self) -> None:
+        for shown, is_true in [("one", True), ("two", False)]:
+            self.assertEqual(passes(f"<!-- $ echo one -->\n\n```text\n{shown}\n```\n"), is_true)

@@ -29,7 +29,7 @@ import Testing
 
   @Test(arguments: [
     ("`headway exit 1` or `Scripts/headway exit 3`", "2 passed, 0 failed"),
-    ("| `headway exit 64` | `headway exit 2` |", "0 passed, 2 failed"),
+    ("| `headway exit 64` | `headway exit 2` |\n|---|---|", "0 passed, 2 failed"),
     ("`headway exit`, `headway exit CODE`, `headway exit [CODE]`", "0 passed, 0 failed"),
     ("`headway lab 0`, `headway lab 2`", "1 passed, 1 failed"),
   ])

@@ -20,8 +20,8 @@ struct FixCommand: ParsableCommand {
         headway fix shop.yaml --interactive            asks about each part of the first
         headway fix template.yaml --fail-on warning    edits headway.yaml, and says what to deploy
 
-      Each remedy has passed `headway check`, and fails again if any one of its changes is left out. If there is \
-      none, the best partial remedy is shown with the problems that it leaves. Nothing is written without --apply \
+      Each remedy has passed `headway check`, and needs each of its changes to pass, or to add no harm. If there \
+      is none, the best partial remedy is shown with the problems that it leaves. Nothing is written without --apply \
       or --interactive. Exit code 0: the design passes its check, or a complete remedy was found. 1: none was found. \
       3: the check of the original design did not finish.
       """)

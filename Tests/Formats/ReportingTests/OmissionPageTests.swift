@@ -1,4 +1,5 @@
 import LabTesting
+import Properties
 import Results
 import Testing
 
@@ -16,5 +17,17 @@ import Testing
     let page = prose + marker + "\n| reason | soundness | what is left out |\n|---|---|---|\n" + rows.joined()
     if TextFile.acceptsChanges { #expect(TextFile.write(String(page), to: path)) }
     #expect(TextFile.read(path) == String(page))
+  }
+
+  @Test func `the manual lists the rounds and the excuses of the program`() throws {
+    func names(in page: String, under header: String) throws -> [String] {
+      let lines = try #require(TextFile.read(Repository.path(page))).split(
+        separator: "\n", omittingEmptySubsequences: false)
+      let rows = lines.drop { !$0.hasPrefix(header) }.dropFirst(2).prefix { $0.hasPrefix("|") }
+      return rows.map { String($0.split(separator: "`")[1]) }
+    }
+    #expect(try names(in: "docs/pass.md", under: "| | round |") == SearchRound.allCases.map(\.rawValue))
+    let excuses = try names(in: "docs/expectations-reference.md", under: "| excuse | the effect")
+    #expect(excuses.sorted() == Excuse.Kind.allCases.map(\.rawValue).sorted())
   }
 }

@@ -31,8 +31,8 @@ import Testing
       most one server, so replication and power failures always come from documentation.
       """,
       """
-      No product sets its broker's `jitter`. Not modelled: priorities, a provider's quotas, a time to live for single \
-      messages, and losses on the way to a dead-letter queue.
+      No product sets its broker's `jitter`, and some features \
+      [cannot be modelled](questions.md#what-cannot-be-modelled).
       """,
     ]
     for kind in [Article.Kind.product, .engine] {

@@ -52,7 +52,7 @@ enum LabOptions {
 
   struct View: ParsableArguments {
     @Option(
-      parsing: .unconditional, help: ArgumentHelp("Begin at this step.", valueName: "n"),
+      parsing: .unconditional, help: ArgumentHelp("Begin at this step. (default: 0)", valueName: "n"),
       transform: ShowCommand.parseStep)
     var step: Int?
 

@@ -120,13 +120,25 @@ def options(cell: str) -> list[str]:
     return [word for span in spans for word in (["--fault", span] if span.startswith("{") else shlex.split(span))]
 
 
+def headway(*words: str) -> subprocess.CompletedProcess[str]:
+    return subprocess.run(["headway", *words], capture_output=True, text=True, check=False)
+
+
+def printed_verdict(report: str, exit_code: int) -> str:
+    """The word that begins the last line. It says more than the exit code, which is also 0 for a known failure."""
+    word = report.rstrip().rpartition("\n")[2].partition(" ")[0]
+    if word != VERDICTS[exit_code] and not (exit_code == 0 and word in ("KNOWN", "INCOMPLETE")):
+        raise FalseExample(f"the run ends with `{word}`, and exit code {exit_code}")
+    return word
+
+
 def findings(command: str, design: Tree, arguments: list[str]) -> tuple[str, set[str], set[str]]:
     """The verdict, the anomalies, and what else a row may name: the codes of rules and warnings, and results."""
     with tempfile.NamedTemporaryFile("w", suffix=".yaml", dir=".") as file:
         json.dump(design, file, indent=1)
         file.flush()
-        words = ["headway", command, file.name, "--format", "json", "--quiet", *arguments]
-        ended = subprocess.run(words, capture_output=True, text=True, check=False)
+        ended = headway(command, file.name, "--format", "json", "--quiet", *arguments)
+        report = headway(command, file.name, "--verdict-only", *arguments).stdout if command == "run" else ""
     graph = json.loads(ended.stdout)["graphs"][0] if ended.stdout else {}
     if ended.returncode not in VERDICTS:
         reasons = [ended.stderr, *(problem["message"] for problem in graph.get("diagnostics", []))]
@@ -142,6 +154,7 @@ def findings(command: str, design: Tree, arguments: list[str]) -> tuple[str, set
         (run,) = graph["scenarios"]
         if run["unstruck"]:
             raise FalseExample(f"the run never injects {', '.join(run['unstruck'])}")
+        verdict = printed_verdict(report, ended.returncode)
         anomalies = set(run["outcome"] + run.get("unexplained", []))
         others |= {result["result"] for result in run["results"]}
     return verdict, anomalies, others

@@ -56,6 +56,11 @@ class ExampleTests(unittest.TestCase):
             with self.subTest(row):
                 self.assertFalse(holds(header, row))
 
+    def test_a_run_has_the_verdict_of_its_last_line(self) -> None:
+        known = "`scenarios: {twice: {faults: [{drop: pay -> web}], outcome: [DUP]}}` | `--scenario twice`"
+        self.assertTrue(holds("edit | options | `run`", f"{known} | KNOWN `DUP`"))
+        self.assertFalse(holds("edit | options | `run`", f"{known} | PASS `DUP`"))
+
     def test_an_example_that_shows_nothing_fails(self) -> None:
         for header, row in [
             ("edit | `check`", "`{effect: charge}` | FAIL `DUP`"),

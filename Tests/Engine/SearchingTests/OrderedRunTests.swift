@@ -20,6 +20,22 @@ struct OrderedRunTests {
     return "\(run.stateHash) \(run.judge.fingerprint) \(run.simulator.steps) \(run.simulator.now) \(injections)"
   }
 
+  @Test(arguments: [false, true])
+  func `a race knows of a timer that keeps firing for a slow person`(isSlow: Bool) throws {
+    let text = try #require(TextFile.read(Repository.path("Tests/Fixtures/sampled/slow-person-and-a-plain-timer.yaml")))
+    let design = try #require(Lab.load(Array(text.utf8), file: "design.yaml").graph)
+    let setup = RunSetup(Deployment(design, logs: .ideal), load: design.usualLoad, seed: 1, thinsRepeats: true)
+    var choices = ForcedChoices.none
+    if isSlow { choices.responseTimes = [.init(at: "review/wait", .hours(24))] }
+    var run = setup.start([], choices)
+    run.finish()
+    let base = SearchTally.Run(run, faults: [], ranks: [], seed: 1, choices: choices, way: 0)
+    let owners = Array(repeating: true, count: setup.deployment.firstReplica)
+    var runner = RaceRunner(setup, base: base, owners: owners) { .goOn }
+    let trials = runner.trials(of: [RaceSearch.Schedule()], crew: OneByOne()) { .goOn }
+    #expect(trials.map { $0.behaviour != nil } == [isSlow])
+  }
+
   /// Method: random designs with rows, under a random fault and random pairs of holds.
   @Test func `holds that join a snapshot do what they would have done from the start`() {
     Law.check(Sweep.seeds(200), minimumPercent: 100) { seed in

@@ -42,10 +42,8 @@ package struct Poller: Sendable {
 }
 
 extension Deployment {
-  /// The timers that keep firing under this deployment's load.
-  package var pollers: [Poller] { sharedRows.pollers.filter(polls) }
-
-  /// Adds the timers that are outlasted, unless each further firing would move a counter.
+  /// The timers that keep firing: those that poll, and those that are outlasted, unless each further firing would move
+  /// a counter.
   package func pollers(under load: Load) -> [Poller] {
     sharedRows.pollers.filter { polls($0) || isOutlasted($0, by: load) && !$0.movesCounter }
   }

@@ -58,7 +58,7 @@ struct GraphRules: Model {
     (load, self.isUntimed) = (deployment.graph.usualLoad(sharing: same, starts: starts), isUntimed)
     self.deployment = deployment.sharing(load.same)
     menu = FaultMenu(self.deployment)
-    sweeps = Sweeps(self.deployment.pollers, in: self.deployment)
+    sweeps = Sweeps(self.deployment.pollers(under: load), in: self.deployment)
   }
 
   /// The design before anything has come from outside.

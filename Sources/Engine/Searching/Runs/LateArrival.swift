@@ -112,15 +112,12 @@ struct LateArrival: Hashable, Sendable {
     var run = start
     var seen: [(root: UInt64, action: Int)] = []
     var beginnings: [Int] = []
+    let pollers = start.deployment.pollers(under: start.load).map(\.handler)
     while run.advance(pace: pace) != nil, run.recoveryStep == nil {
       for case .observed(_, .work(let observation)) in run.simulator.events {
         guard let root = observation.work?.root else { continue }
-        // A firing that only scans rows is no request.
-        if case .tick(let handler, _) = RootNumber(root),
-          run.deployment.pollers.contains(where: { $0.handler == handler })
-        {
-          continue
-        }
+        // A timer that keeps firing follows the requests, and is none itself.
+        if case .tick(let handler, _) = RootNumber(root), pollers.contains(handler) { continue }
         seen.append((root, run.simulator.steps))
         if case .began = observation { beginnings.append(run.simulator.steps) }
       }

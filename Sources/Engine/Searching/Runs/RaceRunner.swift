@@ -19,7 +19,8 @@ struct RaceRunner: Sendable {
     /// Nil if an earlier trial was the same run.
     var order: AccessOrder?
     var signature: UInt64 = 0
-    var behaviour: UInt64 = 0
+    /// Nil unless a timer keeps firing in the run.
+    var behaviour: UInt64?
     var isOvertaken = false
     /// As `Simulator.passedLastHold`.
     fileprivate(set) var passed: [StepID?] = []
@@ -43,12 +44,13 @@ struct RaceRunner: Sendable {
   private static let mostAbandoned = 4_096
 
   /// - Parameter owners: as `RaceSearch.owners`.
-  init(_ setup: RunSetup, base: SearchTally.Run, owners: [Bool], hasSweeps: Bool, pace: () -> Pace) {
+  init(_ setup: RunSetup, base: SearchTally.Run, owners: [Bool], pace: () -> Pace) {
     self.setup = setup
     self.base = base
     self.owners = owners
-    self.hasSweeps = hasSweeps
-    var run = OrderedRun(setup.start(base.faults, base.choices), thinsCounters: setup.thinsRepeats)
+    let start = setup.start(base.faults, base.choices)
+    hasSweeps = !start.deployment.pollers(under: start.load).isEmpty
+    var run = OrderedRun(start, thinsCounters: setup.thinsRepeats)
     snapshots = stride(from: 0, through: base.steps, by: 1 + base.steps / Self.snapshots).map { step in
       run.finish(atStep: step, pace: pace)
       return run

@@ -47,7 +47,6 @@ struct RaceSearch: Sendable {
   /// Indexed by machine: true for the nodes with a step that reads or writes a database row.
   private let owners: [Bool]
 
-  private let hasSweeps: Bool
   private let notesHarms: Bool
   /// Schedules handed to the crew at a time. Each keeps the order of its run until the batch has been read.
   private static let batch = 256
@@ -56,7 +55,6 @@ struct RaceSearch: Sendable {
     self.notesHarms = notesHarms
     self.setup = setup
     let graph = setup.deployment.graph
-    hasSweeps = !setup.deployment.sharing(setup.load.same).pollers.isEmpty
     let handlers = graph.steps.filter { $0.row != nil }.map(\.handler)
     func marking(_ machines: [MachineID]) -> [Bool] {
       let marked = Set(machines)
@@ -138,7 +136,7 @@ struct RaceSearch: Sendable {
     _ state: inout State, throughHolds holds: Int = .max, crew: any Crew, pace: @escaping @Sendable (Int) -> Pace,
     budget: (inout SearchTally) -> Int
   ) {
-    var runner = RaceRunner(setup, base: state.base, owners: owners, hasSweeps: hasSweeps) { pace(0) }
+    var runner = RaceRunner(setup, base: state.base, owners: owners) { pace(0) }
     runner.reusesRuns = reusesRuns
     defer { state.result.report.orders = state.orders.count }
     while !state.hasTried(holds: holds) {
@@ -203,7 +201,7 @@ struct RaceSearch: Sendable {
     guard let order = trial.order, state.orders.insert(trial.signature).inserted || !schedule.latePlaces.isEmpty
     else { return }
     state.result.tally.omissions.add(.counterValue, count: order.skipsCounterValues ? 1 : 0)
-    let isKnown = hasSweeps && !state.behaviours.insert(trial.behaviour).inserted
+    let isKnown = trial.behaviour.map { !state.behaviours.insert($0).inserted } ?? false
     // A level beyond the bound is not begun, so the rest of it would only take memory.
     let isNextTooLarge = !state.next.isEmpty && state.runs + state.next.count > bounds.runs(atDepth: state.depth + 1)
     if isNextTooLarge || isKnown && state.depth >= bounds.holds && state.runs > bounds.runsOfSweep {

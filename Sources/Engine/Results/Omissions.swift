@@ -11,7 +11,7 @@ public enum Omission: String, Codable, Sendable, CaseIterable {
 
   // The raw values are those of JSON reports.
   case sameEffect, sameState, otherSection
-  case branchCombination, combinationWithoutFaults, startCombination, distantRequest
+  case branchCombination, combinationWithoutFaults, startCombination, distantRequest, unrealisticEnd
   case laterAppend, repeatedKill, unpaired, laterRepetition
   case beforeRace, sameRaces, notReordered, raceOrder, counterValue, equalAttempt
   case symmetry, knownOutcome, outageLength, noFinding, sectionWithoutFinding, notRequested
@@ -22,7 +22,8 @@ public enum Omission: String, Codable, Sendable, CaseIterable {
     case .sameEffect, .sameState, .otherSection: .exact
     case .branchCombination, .laterAppend, .repeatedKill, .unpaired, .laterRepetition, .beforeRace, .sameRaces,
       .notReordered, .raceOrder, .symmetry, .knownOutcome, .outageLength, .noFinding, .sectionWithoutFinding,
-      .notRequested, .combinationWithoutFaults, .startCombination, .counterValue, .equalAttempt, .distantRequest:
+      .notRequested, .combinationWithoutFaults, .startCombination, .counterValue, .equalAttempt, .distantRequest,
+      .unrealisticEnd:
       .heuristic
     case .laterCycle, .cutRun, .endlessPath, .bound, .unsearchedPath, .unsearchedSection: .incomplete
     }

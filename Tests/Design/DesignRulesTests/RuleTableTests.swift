@@ -85,6 +85,7 @@ import Testing
     - in `lint`, in infrastructure files, and if you have configured the rule's severity;
     - if the search is incomplete, tried only representatives, or left out a single fault or a path, such as a \
     group of entry points, a combination of branches, or a kind of fault that the rule needs;
+    - if a later request was left out, or a run with a late request or answer was judged only for lasting harm;
     - if no run reached an input, a handler or an effect of the nodes that the finding names;
     - under `max_outage`, for HW102, HW109 and HW403;
     - if the node is a client or `managed`, or has work that only a fault starts, such as an `undo` or a dead letter.

@@ -1,10 +1,11 @@
-import Checking
 import DesignRules
 import LabEngine
 import ProgressGraph
 import Reporting
 import Results
 import Testing
+
+@testable import Checking
 
 /// Method: small designs are checked, and each finding's severity and run are compared with what the search covered.
 @Suite struct RulesAndRunsTests {
@@ -80,6 +81,15 @@ import Testing
     let report = check(Self.harmless.replacing("{send: done}", with: branches + "{send: done}"))
     #expect(report.search?.omissions[.combinationWithoutFaults] ?? 0 > 0)
     #expect(try finding("HW201", in: report).severity == .error)
+  }
+
+  @Test(arguments: [(Omission.raceOrder, Severity.warning), (.distantRequest, .error), (.unrealisticEnd, .error)])
+  func `a later request that was not tried or judged keeps the error`(omission: Omission, severity: Severity) throws {
+    let graph = try #require(Lab.load(Array(Self.harmless.utf8), file: "a.yaml").graph)
+    var report = check(Self.harmless) { $0.rules = RuleOptions(["HW201": .grade(.error)]) }
+    report.search?.omissions.add(omission)
+    FindingRefutation.apply(to: &report, about: graph, RuleOptions())
+    #expect(try finding("HW201", in: report).severity == severity)
   }
 
   /// No single fault shows HW105, HW113, HW209 or HW404: they need a lost disk, a load or two faults.

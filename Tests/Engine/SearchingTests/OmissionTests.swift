@@ -1,3 +1,4 @@
+import Checking
 import GraphNodes
 import LabEngine
 import LabTesting
@@ -6,6 +7,7 @@ import ProgressGraph
 import Results
 import Testing
 
+@testable import Reporting
 @testable import Searching
 
 /// Method: a search that leaves faults out is compared with one that runs them. Its count has to be the difference.
@@ -91,6 +93,7 @@ struct OmissionTests {
     #expect(omissions[.branchCombination] == 0 || !isWhole)
   }
 
+  /// The seed takes `b` and `d`, and each other path changes one of them. So `a` with `c` is no path.
   @Test func `a combination of branches without an end is counted`() throws {
     let text = """
       channels: {ticks: topic}
@@ -99,14 +102,30 @@ struct OmissionTests {
         web: {kind: client, do: [{call: shop}]}
         shop:
           do:
-            - choose: {a: [{compute: 1ms}], b: [{write: mode, to: wild}]}
-            - choose: {c: [{compute: 1ms}], d: [{publish: ticks}]}
+            - choose: {a: [{write: mode, to: wild}], b: [{compute: 1ms}]}
+            - choose: {c: [{publish: ticks}], d: [{compute: 1ms}]}
         echo: {trigger: ticks, do: [{read: mode, is: {wild: [{publish: ticks}]}}]}
+      workflow: {unique: [id]}
       """
     let omissions = try [text, text.replacing("wild: [{publish: ticks}]", with: "wild: []")].map {
       try search($0) { $0.skipsRaces = true }.tally.omissions
     }
-    #expect(omissions.map { $0[.combinationWithoutFaults] + $0[.endlessPath] > 0 } == [true, false])
+    #expect(omissions.map { $0[.combinationWithoutFaults] } == [1, 0])
+    #expect(omissions.map { $0[.endlessPath] } == [0, 0])
+  }
+
+  /// The counting timer has stopped when the later request comes, and so leaves its row unfinished.
+  @Test(arguments: [("counting", true), ("plain", false)])
+  func `a run that loses a finding to its unrealistic end is named`(timer: String, isNamed: Bool) throws {
+    let path = Repository.path("Tests/Fixtures/sampled/later-request-and-a-\(timer)-timer.yaml")
+    let text = try #require(TextFile.read(path))
+    var options = CheckOptions()
+    (options.depth, options.optionalRuns) = (.faults, 0)
+    let report = Lab.check(Lab.load(Array(text.utf8), file: "design.yaml"), options)
+    let search = try #require(report.search)
+    #expect((search.omissions[.unrealisticEnd] > 0) == isNamed)
+    #expect(report.gaps(for: .check).contains { $0.hasPrefix("lost or unfinished work in") } == isNamed)
+    #expect(search.isComplete && report.verdict(failOn: .error) == .pass)
   }
 
   @Test func `combinations of branches beyond the bound are counted`() throws {

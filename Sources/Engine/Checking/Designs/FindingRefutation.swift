@@ -45,11 +45,10 @@ struct FindingRefutation {
   // MARK: Coverage
 
   private var isSearchWhole: Bool {
-    // These only bound repetitions, combinations of faults and how late a request comes. Any other heuristic skips
-    // single faults or paths.
+    // These only bound repetitions and combinations of faults. Any other heuristic skips single faults, paths or later
+    // requests, or drops what a run has shown.
     let harmless: [Omission] = [
       .laterAppend, .repeatedKill, .unpaired, .laterRepetition, .beforeRace, .sameRaces, .notReordered, .raceOrder,
-      .distantRequest,
     ]
     return search.faults > 0 && !report.isOpen && !search.isBounded
       && search.omissions.entries.allSatisfy { $0.reason.soundness == .exact || harmless.contains($0.reason) }

@@ -61,6 +61,8 @@ struct SearchSlice: Equatable, Codable, Sendable {
 /// What a program tried of the random round.
 struct RandomSlice: Equatable, Codable, Sendable {
   let runs: Int
+  /// Those of them that count as `Omission.unrealisticEnd`.
+  let discounted: Int
   let found: [FoundViolation]
 }
 

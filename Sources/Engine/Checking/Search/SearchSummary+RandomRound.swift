@@ -9,16 +9,22 @@ extension SearchSummary {
     _ progress: @escaping ProgressHandler
   ) -> SearchSlice {
     let hasEnded = slice.isComplete && (slice.rounds.stop ?? .depth) == .depth && !slice.isEndless
-    let mayPass = options.search.mayAcceptFailures || slice.found.allSatisfy(\.violation.isDeclared)
+    let mayPass = options.mayAcceptFailures || slice.found.allSatisfy(\.violation.isDeclared)
     guard options.isFinal, options.faults > 0, options.onlySites == nil, !loaded.searchesForEvidence, hasEnded,
       mayPass
     else { return slice }
     var slice = slice
     let tally = search.randomRound(after: result, progress)
-    slice.random = RandomSlice(runs: tally.runs, found: found(in: tally, joinedBy: nil))
+    slice.random = RandomSlice(
+      runs: tally.runs, discounted: tally.omissions[.unrealisticEnd], found: found(in: tally, joinedBy: nil))
     if !tally.isComplete { slice.noteStopAfterRounds() }
     return slice
   }
+}
+
+extension CheckOptions {
+  /// As `SearchOptions.mayAcceptFailures`.
+  var mayAcceptFailures: Bool { notesWays }
 }
 
 extension [SearchSlice] {
@@ -26,6 +32,8 @@ extension [SearchSlice] {
   var randomRound: RandomSlice? {
     let parts = compactMap(\.random)
     guard parts.count == count else { return nil }
-    return RandomSlice(runs: parts.reduce(0) { $0 + $1.runs }, found: parts.flatMap(\.found))
+    return RandomSlice(
+      runs: parts.reduce(0) { $0 + $1.runs }, discounted: parts.reduce(0) { $0 + $1.discounted },
+      found: parts.flatMap(\.found))
   }
 }

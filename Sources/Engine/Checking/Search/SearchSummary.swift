@@ -111,6 +111,7 @@ struct SearchSummary {
     best += outages?.violations(besides: best) ?? []
     if let random = slices.randomRound {
       summary.randomRuns = random.runs
+      summary.omissions.add(.unrealisticEnd, count: random.discounted)
       best += random.found.violations(besides: best.filter { $0.isEvidence != true })
     }
     summary.excused = FoundRun.mildest(of: slices.flatMap(\.excused))

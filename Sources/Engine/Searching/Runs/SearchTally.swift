@@ -119,6 +119,8 @@ package struct SearchTally: Sendable {
     var isRaceOfLoad = false
     /// True for an interleaving in which work takes any time.
     var isUntimed = false
+    /// True if `Execution.hasUnrealisticEnd` has taken a finding from its judgement.
+    var isDiscounted = false
     /// As `Load.starts`.
     var starts: [Int] = []
     /// As `ViolationReport.load`.
@@ -264,9 +266,14 @@ package struct SearchTally: Sendable {
   /// Notes the final state of a run. Its skipped rounds stand for the counters that they would have raised.
   mutating func note(endOf run: Execution) { note(state: run.stateHash &+ UInt64(run.skippedRounds)) }
 
-  mutating func take(_ run: Run) {
+  private mutating func register(_ run: Run) {
     runs += 1
     steps += run.steps
+    if run.isDiscounted { omissions.add(.unrealisticEnd) }
+  }
+
+  mutating func take(_ run: Run) {
+    register(run)
     count(run)
     for var finding in Self.findings(in: run) {
       let mechanism = finding.mechanism(in: graph)
@@ -437,8 +444,7 @@ package struct SearchTally: Sendable {
 
   /// Counts a run, and keeps nothing of it but the violations that the file does not declare.
   mutating func takeFailures(of run: Run, sharing same: [NameID]?) {
-    runs += 1
-    steps += run.steps
+    register(run)
     for finding in Self.findings(in: run) where isFailure(finding) { keep(finding.sharing(same)) }
   }
 
@@ -509,8 +515,13 @@ extension SearchTally.Run {
       judgement: run.judgement, faults: faults, ranks: ranks, steps: run.simulator.steps, seed: seed, choices: choices,
       way: way, starts: run.load.starts, load: run.load.isSpaced ? run.load.written : nil)
     isRaceOfLoad = run.isRaceOfLoad
-    if run.hasUnrealisticEnd { judgement.keepOnlyLastingHarm(in: run.deployment.graph) }
+    guard run.hasUnrealisticEnd else { return }
+    let shown = findingCount
+    judgement.keepOnlyLastingHarm(in: run.deployment.graph)
+    isDiscounted = findingCount < shown
   }
+
+  private var findingCount: Int { SearchTally.findings(in: self).count + judgement.unlisted.count }
 }
 
 extension SearchTally.Place {

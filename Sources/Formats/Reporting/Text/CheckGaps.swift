@@ -51,6 +51,7 @@ extension GraphReport {
     add(.combinationWithoutFaults) { "faults in \(counted($0, "combination")) of branches" }
     add(.startCombination) { "\(counted($0, "group")) of entry points started together" }
     add(.distantRequest) { _ in "a second request after the window of a stream job" }
+    add(.unrealisticEnd) { "lost or unfinished work in \(counted($0, "run")) with a very late request or answer" }
     add(.equalAttempt) { "\(counted($0, "fault")) in attempts or firings like earlier ones (--every-fault)" }
     add(.counterValue) { _ in "some races while a counter is far from its thresholds (--every-fault)" }
     if search.represented > 0 {

@@ -17,6 +17,7 @@ extension Omission {
     case .combinationWithoutFaults: ("combination", "of branches run only without faults")
     case .startCombination: ("group", "of entry points not started together")
     case .distantRequest: ("later request", "after the window of a stream job")
+    case .unrealisticEnd: ("run", "with a very late request or answer, judged only for lasting harm")
     case .repeatedKill: ("outage length", "between the first and last kill at `max_runtime`")
     case .unpaired: ("long outage", "not combined with a second fault")
     case .notReordered: ("run", "with two faults, without an end or out of range, not reordered")

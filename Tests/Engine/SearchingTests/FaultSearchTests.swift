@@ -64,6 +64,43 @@ import Testing
     #expect(search.findings.allSatisfy { $0.faults.count == 1 }, "the calm run is clean")
   }
 
+  @Test func `the search crashes and pauses a node in the middle of its wait, at its end, and when its timer is due`()
+    throws
+  {
+    let text = """
+      name: w
+      nodes:
+        web: {kind: client, do: [{call: a, await: false}, {call: b, await: false}]}
+        a: {work: durable, do: [{wait: 1m}, {write: one}]}
+        b: {do: [{wait: 1m}, {write: two}]}
+        c: {trigger: cron 1h, do: [{write: three}]}
+      """
+    let graph = try #require(GraphReader.decode(text, file: "w.yaml").graph)
+    let search = Self.search(graph, logs: .ideal)
+    let texts = search.offers.map(\.fault.text)
+    for expected in [
+      "{crash: a, during: wait, restart: 1s}", "{crash: a, during: wait, restart: 1s, nth: 2}",
+      "{crash: b, during: wait, restart: 1s}", "{crash: c, at: 1h, restart: 1s}",
+    ] {
+      #expect(texts.contains(expected), "\(texts)")
+    }
+    #expect(texts.contains { $0.hasPrefix("{pause: b, during: wait") })
+    #expect(search.tally.observed[.lost] != nil, "a missed timer")
+  }
+
+  @Test func `the reference has the faults and the length of every path`() throws {
+    let text = """
+      nodes:
+        web: {kind: client, do: [{call: shop, await: false}]}
+        shop: {do: [{choose: {a: [{write: one}], b: [{wait: 1h}, {write: two}], c: [{write: three}]}}]}
+      """
+    let graph = try #require(GraphReader.decode(text, file: "w.yaml").graph)
+    let search = FaultSearch(Deployment(graph, logs: .ideal), SearchOptions(seed: 1))
+    let texts = search.offers.map(\.fault.text)
+    for step in ["one", "two", "three"] { #expect(texts.contains("{poison: shop/\(step)}"), "\(texts)") }
+    #expect(try #require(search.longestPath) > .hours(1))
+  }
+
   struct Thing: Hashable {
     let code: AnomalyCode?
     let subject: AnomalySubject?

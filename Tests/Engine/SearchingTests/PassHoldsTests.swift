@@ -163,7 +163,7 @@ import Testing
     search.run()
     guard search.findings.isEmpty else { return .skipped("the design fails") }
     guard search.isComplete else { return .skipped("the search is incomplete") }
-    var faults = ArbitraryFaults(deployment, calmLength: search.firstPath.run.simulator.now - .start, seed: seed)
+    var faults = ArbitraryFaults(deployment, calmLength: search.longestPath ?? .zero, seed: seed)
     var injected = 0
     let arbitrary = (0..<faultsPerDesign).map { _ in faults.next() }
     for fault in try arbitrary + (graph.expectations.toleratesByFault ? slowdowns(in: graph) : []) {

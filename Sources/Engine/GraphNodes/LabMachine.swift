@@ -211,6 +211,14 @@ extension LabMachine: Machine {
     return broker.shared.unluckyBackoff(ofLease: lease)
   }
 
+  /// The call or block whose attempt, or the pause after it, ends with this timer. Nil for any other timer, and while a
+  /// journal is not replayed that far.
+  package func attemptedStep(of timer: LabTimer) -> StepID? {
+    if case .node(let timer) = timer, case .node(let node) = self { return node.shared.attemptedStep(of: timer) }
+    guard case .broker(.lease(let lease)) = timer, case .broker(let broker) = self else { return nil }
+    return broker.shared.invokingStep(ofLease: lease)
+  }
+
   public func pacing(of timer: LabTimer) -> Pacing {
     if case .node(let timer) = timer, case .node(let node) = self { return node.shared.pacing(of: timer) }
     if case .broker(.lease(let lease)) = timer, case .broker(let broker) = self {

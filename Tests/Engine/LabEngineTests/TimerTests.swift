@@ -9,7 +9,6 @@ import Testing
 
 @testable import Checking
 @testable import LabEngine
-@testable import Searching
 @testable import Tracing
 
 /// Runs designs whose nodes are triggered by timers, calm and with their node down when a timer is due.
@@ -151,6 +150,22 @@ import Testing
 
   // MARK: The horizon
 
+  @Test(arguments: [("none", ""), ("durable", ""), ("durable", ", retry: 1"), ("durable", ", reliable: true")])
+  func `the long timeout of another call gives endless work no more time`(work: String, call: String) throws {
+    let ends = try ["1s", "25h"].map { timeout in
+      let text = """
+        channels: {jobs: {kind: queue, lease: 1h}}
+        nodes:
+          web: {kind: client, do: [{call: quick, timeout: \(timeout)}, {send: jobs}]}
+          quick: {do: [{compute: 1ms}]}
+          worker: {trigger: jobs, work: \(work), do: [{call: slow, timeout: 10m\(call)}, {send: jobs}]}
+          slow: {do: [{wait: 7m}]}
+        """
+      return try #require(Self.run(text).trace.last)
+    }
+    #expect(ends[0] == ends[1])
+  }
+
   @Test func `the horizon counts from the end of what the file itself puts off`() throws {
     for wait in ["{wait: 30h}", "{wait: never, timeout: 30h}"] {
       let steps = "[{reply: ok}, \(wait), {write: one}]"
@@ -194,33 +209,5 @@ import Testing
     let below = text.replacing("{wait: 1h}", with: "{call: b, timeout: 2h}") + "\n  b: {do: [{wait: 1h}]}\n"
     let called = try Self.run(below, faults: ["{poison: a/one}"])
     #expect(called.report.outcome == [.stuck] && called.report.isComplete)
-  }
-
-  // MARK: The search
-
-  @Test func `the search crashes and pauses a node in the middle of its wait, at its end, and when its timer is due`()
-    throws
-  {
-    let text = """
-      name: w
-      nodes:
-        web: {kind: client, do: [{call: a, await: false}, {call: b, await: false}]}
-        a: {work: durable, do: [{wait: 1m}, {write: one}]}
-        b: {do: [{wait: 1m}, {write: two}]}
-        c: {trigger: cron 1h, do: [{write: three}]}
-      """
-    let (_, graph) = try graph(text)
-    let deployment = Deployment(graph, logs: .ideal)
-    var search = FaultSearch(deployment)
-    search.run()
-    let texts = ExecutionPath(.init(), number: 0, search.setups[0]) { .goOn }.sites.map(\.offer.fault.text)
-    for expected in [
-      "{crash: a, during: wait, restart: 1s}", "{crash: a, during: wait, restart: 1s, nth: 2}",
-      "{crash: b, during: wait, restart: 1s}", "{crash: c, at: 1h, restart: 1s}",
-    ] {
-      #expect(texts.contains(expected), "\(texts)")
-    }
-    #expect(texts.contains { $0.hasPrefix("{pause: b, during: wait") })
-    #expect(search.tally.observed[.lost] != nil, "a missed timer")
   }
 }

@@ -39,6 +39,10 @@ extension BrokerMachine {
     if let timeout = call.timeout.finite { out.arm(.lease(number), after: .exactly(timeout)) }
   }
 
+  func invokingStep(ofLease lease: UInt64) -> StepID? {
+    leased(lease).flatMap { lane, entry in lanes[lane].entries[entry].message.invocation?.step }
+  }
+
   /// The target answered.
   func complete(_ reply: Reply, into out: inout LabOutbox) {
     let found = entry(.message, reply.request) { $0.isHeld }

@@ -143,6 +143,11 @@ extension NodeMachine {
     return deployment[retriesOf: step].backoff.unluckyWait(afterRetries: units[unit].attempts.retries - 1)
   }
 
+  func attemptedStep(of timer: NodeTimer) -> StepID? {
+    if case .timeout(let serial) = timer { return units.handle(of: serial).flatMap(currentStep) }
+    return if case .deadline = timer { owner(of: timer).flatMap(currentStep) } else { nil }
+  }
+
   /// The unit that is waiting for this timer; nil for other kinds of timer.
   private func owner(of timer: NodeTimer) -> UnitHandle? {
     if case .deadline(let run, let execution) = timer { return handle(ofExecution: execution, in: run) }

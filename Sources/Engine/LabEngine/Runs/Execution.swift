@@ -187,7 +187,7 @@ package struct Execution: Sendable {
 
   /// Work that only waits for a timer is not stuck, however far a fault or a repeat has put that off.
   private mutating func awaitTimer() -> Bool {
-    guard horizon.hasTimersToAwait else { return false }
+    guard horizon.hasTimersToAwait() else { return false }
     for next in simulator.upcoming {
       guard case .fire(let machine, let timer) = next.action else { continue }
       if horizon.awaitTimer(timer, of: machine, simulator.cluster[machine].machine, at: next.instant) { return true }

@@ -37,6 +37,8 @@ struct Horizon: Sendable {
   /// For how many more timers the run goes on, although nothing above has counted them. Work that waits again and again
   /// has no last one.
   private var timersToAwait = 16
+  /// Nil unless it is long. Few runs reach their horizon, and need it.
+  private lazy var longestTimeout = graph.stepIDs.compactMap(longTimeout(of:)).max()
 
   /// Of unlimited retries. Random answers hardly ever need more, and work that fails forever still ends.
   private static let countedRetries = 32
@@ -93,7 +95,7 @@ struct Horizon: Sendable {
 
   mutating func postpone(until instant: SimInstant) { start = max(start, instant) }
 
-  var hasTimersToAwait: Bool {
+  mutating func hasTimersToAwait() -> Bool {
     hasDeadlines || longestTimeout != nil || graph.steps.contains { $0.verb.category == .wait }
   }
 
@@ -109,20 +111,29 @@ struct Horizon: Sendable {
   /// A timer that is much shorter than the horizon has had time enough, and belongs to work that goes round in circles.
   private func isAwaited(_ timer: SimDuration?) -> Bool { (timer ?? .zero).microseconds > length.microseconds / 100 }
 
-  private func longestLength(of timer: LabTimer, of id: MachineID, _ machine: LabMachine) -> SimDuration? {
+  private mutating func longestLength(of timer: LabTimer, of id: MachineID, _ machine: LabMachine) -> SimDuration? {
     if case .broker(.lease) = timer {
       // The engine holds a reliable call under a lease as long as its timeout.
-      return deployment.engine.map { deployment.brokers[$0.index] } == id ? longestTimeout : nil
+      return deployment.engine.map { deployment.brokers[$0.index] } == id ? longTimeout(behind: timer, machine) : nil
     }
     guard case .node(let own) = timer else { return nil }
     if case .within = own { return graph.steps.compactMap(\.within?.finite).max() }
-    if case .timeout = own { return longestTimeout }
-    if case .deadline = own { return longestTimeout }
+    if case .timeout = own { return longTimeout(behind: timer, machine) }
+    if case .deadline = own { return longTimeout(behind: timer, machine) }
     return machine.node?.wait(endedBy: own).flatMap(longestWait)
   }
 
+  /// A timer whose step is not known yet can be that of any step.
+  private mutating func longTimeout(behind timer: LabTimer, _ machine: LabMachine) -> SimDuration? {
+    guard let step = machine.attemptedStep(of: timer) else { return longestTimeout }
+    return longTimeout(of: step)
+  }
+
   /// Nil unless it is long. Calls that go round in circles always have a timeout pending.
-  private var longestTimeout: SimDuration? { graph.stepIDs.map(attemptTimeout).filter(Self.isLong).max() }
+  private func longTimeout(of step: StepID) -> SimDuration? {
+    let timeout = attemptTimeout(of: step)
+    return Self.isLong(timeout) ? timeout : nil
+  }
 
   /// A fault that strikes at a step is not known before, and may fail an attempt whose long backoff is already set.
   @inline(__always)

@@ -151,6 +151,19 @@ import Tracing
     #expect(request.result == .partial && request.isDeclined)
   }
 
+  @Test func `a client that ignores a failed send was not told ok`() throws {
+    let design = """
+      channels: {jobs: queue}
+      nodes:
+        web: {kind: client, do: [{do: [{send: jobs}], on_error: ignore}]}
+        worker: {trigger: jobs, do: [{effect: mail, key: id}]}
+      """
+    let request = try #require(run(design, under: "{poison: web/jobs}").requests.first)
+    withKnownIssue("only a failed call counts as an error for the result, although the excuse counts any step") {
+      #expect(request.result == .refused && request.told == .error)
+    }
+  }
+
   @Test func `a client that handles a terminal error was not told ok`() throws {
     let design = """
       nodes:

@@ -114,8 +114,10 @@ extension EffectCatalogue {
     }.map(\.position)
   }
 
-  /// A `write` goes to its own node's database. An `effect` of several nodes is one if the file expects it only once.
-  /// Messages, versioned rows and the state of a stream job are told apart by their keys.
+  /// Which steps apply one effect even under different keys. Under the same key, or none, the steps of all nodes do.
+  ///
+  /// The `write`s of one node are one effect. So are its `effect`s, and those of all nodes if the file expects it only
+  /// once. Messages, versioned rows and the state of a stream job are told apart by their keys.
   func effectClass(of id: StepID) -> EffectClass? {
     let (step, node) = (graph[id], graph[graph[id].handler].node)
     guard !names[id.index].isEmpty, !step.writesRow, !isResend(id) else { return nil }

@@ -47,6 +47,22 @@ struct ReaderDoubtTests {
     """
   }
 
+  @Test(arguments: ["on_failure", "on_success"])
+  func `a failure destination in a block is known to serve only asynchronous calls`(block: String) throws {
+    let text = Self.terraform(
+      and: """
+        resource "aws_sqs_queue" "d" {}
+        resource "aws_lambda_function_event_invoke_config" "c" {
+          function_name = aws_lambda_function.f.function_name
+          destination_config {
+            \(block) { destination = aws_sqs_queue.d.arn }
+          }
+        }
+        """)
+    let finding = try #require(Templates("main.tf", in: ["main.tf": text]).report.findings.first { $0.code == "HW103" })
+    #expect(finding.message.contains("only asynchronous calls") == (block == "on_failure"))
+  }
+
   private static let maybe = #"resource "aws_s3_bucket" "b" { count = var.x ? 1 : 0 }"#
 
   @Test(

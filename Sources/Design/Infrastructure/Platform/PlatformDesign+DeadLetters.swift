@@ -30,7 +30,7 @@ extension PlatformDesign {
     if let own = function.values.pair("DeadLetterQueue") ?? function.values.pair("DeadLetterConfig") {
       return ("dead-letter queue", own.key, own.value)
     }
-    return invokeConfig(of: function)?["DestinationConfig"]?.pair("OnFailure").map {
+    return invokeConfig(of: function)?.all("DestinationConfig").first?.pair("OnFailure").map {
       ("failure destination", $0.key, $0.value)
     }
   }

@@ -31,13 +31,14 @@ struct RequestFields {
   }
 
   /// The ids that a new key at these steps may use: those of calls and effects in the same requests. The key of a write
-  /// may only name its row, such as a customer, unless `once` says that each request has its own.
-  func ids(ofRequestsAt steps: [StepID]) -> [NameID] {
+  /// may only name its row, such as a customer, unless `once` says that each request has its own, or it is among
+  /// the `usualNames` of a request's id.
+  func ids(ofRequestsAt steps: [StepID], usualNames: [String] = []) -> [NameID] {
     let above = flow.reversed.reached(from: steps.map { graph[$0].handler.index })
     let work = steps.isEmpty ? Array(graph.stepIDs) : index.handlers(below: above, in: flow).flatMap(index.steps)
     let keys = work.filter { step in
       guard case .write(let name, let key?, _) = graph[step].verb else { return true }
-      return graph.expectations.once.contains(name) && !groupsRequests(key)
+      return (graph.expectations.once.contains(name) || usualNames.contains(graph[key])) && !groupsRequests(key)
     }.compactMap { graph[$0].verb.identity }
     return ids.filter((keys + graph.workflow.unique).contains)
   }

@@ -39,7 +39,7 @@ extension Proposer {
     let nouns = Self.recordsOfOneRequest + ["request", "event", "message"]
     let usual = ["id", "idempotency_key"] + nouns.map { $0 + "_id" }
     let ofOtherSteps = graph.stepIDs.filter { !isWrite($0) }.compactMap { graph[$0].verb.identity }
-    let ids = fields.ids(ofRequestsAt: steps)
+    let ids = fields.ids(ofRequestsAt: steps, usualNames: usual)
     let ofParties = Self.parties.flatMap { [$0, $0 + "_id"] }
     let borrowed = ids.filter {
       ofOtherSteps.contains($0) && !ofParties.contains(graph[$0]) || usual.contains(graph[$0])

@@ -120,6 +120,8 @@ public struct Channel: Hashable, Sendable {
   /// An acknowledgement after the lease still finishes the record.
   public var acceptsLateAcks = false
   public var onCrash = CrashResponse.lease
+  /// False if, under `on_crash: lease`, the delivery to a consumer that dies is a record's last, whatever its limit.
+  public var retriesAfterCrash = true
   public var onShutdown = ShutdownResponse.kill
   public var onTimeout = TimeoutResponse.continue
   public var remembers = DeliveryMemory.nothing

@@ -27,6 +27,7 @@ public enum ReleaseRules: Comparable, Sendable {
   /// - A crash restarts the timer of a durable wait in any turn of a loop but the first.
   /// - A handler that is named like a wait completes it only for its own request.
   /// - A deploy kills a Sidekiq job that outlasts its `grace`, and does not requeue it.
+  /// - Solid Queue delivers the job of a killed worker again, up to `max_deliveries`.
   /// - A Sidekiq worker that restarts does not fetch the waiting jobs at once.
   /// - If `max_hold` equals the lease, a finished record of a partition can time out before its `commit`.
   /// - A stream job takes a second delivery of a waiting record for new work. After an outage, it gets the records that
@@ -42,7 +43,7 @@ extension Graph {
   /// Makes the graph behave as in an older Headway release, by resetting the settings that the release did not have.
   public mutating func adopt(_ rules: ReleaseRules) {
     guard rules <= .release5 else { return }
-    for id in channels.indices { channels[id].onShutdown = .kill }
+    for id in channels.indices { (channels[id].onShutdown, channels[id].retriesAfterCrash) = (.kill, true) }
     for id in stepsJournaledByRelease5 {
       steps[id.index].isRecorded = true
       guard case .choose(var choose) = self[id].verb else { continue }

@@ -48,8 +48,8 @@ public struct Advice: Equatable, Codable, Sendable {
     /// The name of the pattern that it belongs to, such as "outbox".
     public var pattern: String?
 
-    /// What it means in the real system: the product's own setting, or the code to write.
-    public var inPractice: String?
+    /// What it means in the real system: for each edited key, the real setting or the code to write.
+    public var inPractice: [String] = []
 
     public init(purpose: String, edit: String, subject: String) {
       (self.purpose, self.edit, self.subject) = (purpose, edit, subject)

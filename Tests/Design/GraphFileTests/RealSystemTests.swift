@@ -33,9 +33,9 @@ import Testing
     eventhubs topic ideal 3m forever 1,drop - partition none 1h latest failures
     redis_stream topic raft,1,1h,memory forever forever block - none none forever earliest all
     jetstream topic raft,1,2m 30s 30s block 0,0,0 none none forever earliest all
-    celery_redis queue raft,1,1h,memory 1h 1h 1,drop - none none forever earliest failures
-    celery_rabbitmq queue raft,1,30s 3m 30m 1,drop - none none forever earliest failures
-    celery_sqs queue ideal 30m 30m 1,drop - none none 4d earliest failures
+    celery_redis queue raft,1,1h,memory 1h 1h 1,drop 3m,3m,3m none none forever earliest failures
+    celery_rabbitmq queue raft,1,30s 3m 30m 1,drop 3m,3m,3m none none forever earliest failures
+    celery_sqs queue ideal 30m 30m 1,drop 3m,3m,3m none none 4d earliest failures
     sidekiq queue raft,1,1h,memory 30s forever 26,park 15s,16s,31s none none forever earliest all
     bullmq queue raft,1,1h,memory 30s forever 1,park 0,0,0 none none forever earliest failures
     river queue raft,1 1h 1h 25,park 1s,16s,81s none none forever earliest all

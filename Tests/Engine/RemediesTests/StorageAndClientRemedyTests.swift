@@ -77,7 +77,7 @@ import Testing
       "channels: {jobs: {product: \(product), start: earliest}}\nnodes: {worker: {trigger: jobs, \(Self.mail)}}\n"
     let draft = try #require(Draft(load(text)))
     let proposal = try #require(Proposer(draft, about: ["jobs"]).proposals(of: .deadLetters).first)
-    let notes = proposal.compactMap { $0.inPractice(in: draft.making(proposal).graph) }
+    let notes = proposal.flatMap { $0.inPractice(in: draft.making(proposal).graph) }
     #expect(notes.contains { $0.contains("code to write") } == isCode)
   }
 }

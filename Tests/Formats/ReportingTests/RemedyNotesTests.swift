@@ -37,19 +37,19 @@ import Testing
     ("kind: queue", "dlq", "true", "a setting, or else code to write: a dead-letter queue"),
   ])
   func `a setting has its product's name`(channel: String, key: String, value: String, words: String) throws {
-    #expect(try remedy(setting(key, value), channel: channel).inPractice == words)
+    #expect(try remedy(setting(key, value), channel: channel).inPractice == [words])
   }
 
   @Test(arguments: [("engine: lambda", true), ("", false)])
   func `only a function has an event source mapping`(worker: String, hasMapping: Bool) throws {
     let found = try remedy(setting("max_deliveries", "5"), channel: "product: kinesis, start: earliest", worker: worker)
-    #expect(found.inPractice?.contains("MaximumRetryAttempts") == hasMapping)
+    #expect(found.inPractice.joined().contains("MaximumRetryAttempts") == hasMapping)
   }
 
   @Test(arguments: [("order", "unique index"), ("mail", "with every attempt")])
   func `a key is stored with a write, and sent with an effect`(label: String, words: String) throws {
     let key = Change(.key, label, [.set(.step(node: "worker", handler: nil, label: label), "key", "id")])
-    #expect(try remedy(key, channel: "product: sqs").inPractice?.hasSuffix(words) == true)
+    #expect(try remedy(key, channel: "product: sqs").inPractice.map { $0.hasSuffix(words) } == [true])
   }
 
   @Test func `the settings of one product share a line`() throws {

@@ -92,6 +92,10 @@ extension GraphAssembly {
     for system in channels.map({ settings(of: $0).system }) + [graph[id].work == .durable ? keys.system : nil] {
       if let system { keys.defaults = system.consumer.item.over(keys.defaults) }
     }
+    let isNamedByOffsets = graph[id].handlers.flatMap { graph[$0].triggers }.allSatisfy { trigger in
+      if case .channel(let channel) = trigger { keys.traits.namesRuns(of: graph[channel]) } else { false }
+    }
+    if isNamedByOffsets { keys.defaults = Defaults("dedup_window: forever").item.over(keys.defaults) }
     graph.nodes[id.index].readIntake(keys)
     if let limit = keys["max_runtime"]?.duration { graph.nodes[id.index].maxRuntime = limit }
     guard keys.written["max_runtime"] == nil else { return }

@@ -57,15 +57,19 @@ extension RealSystem {
       defaults: "kind: topic, log: {protocol: ideal}, max_hold: forever, fifo: true, dedup: none, retention: 24h",
       reader: "commit: batch", functionReader: "batch: 100, partial: all, commit: batch", required: [.start],
       facts: ProductFacts(
-        deadLettersArePositions: true, offsetKeeper: .readerOrPlatform, maxima: "retention: 365d"),
-      client: [.skippedByKCL, ClientDefault(.poll, "10000", "a poll takes up to 10,000 records", see: "`maxRecords`")]),
+        deadLettersArePositions: true, isMappedAsStream: true, offsetKeeper: .readerOrPlatform,
+        maxima: "retention: 365d"),
+      client: [
+        .skippedByKCL,
+        ClientDefault(.poll, "10000", "a poll takes up to 10,000 records", see: "`maxRecords`, if the consumer polls"),
+      ]),
     RealSystem(
       name: "dynamodb_streams", title: "Amazon DynamoDB Streams",
       defaults: "kind: topic, log: {protocol: ideal}, max_hold: forever, fifo: true, dedup: forever, retention: 24h",
       reader: "commit: batch", functionReader: "batch: 100, partial: all, commit: batch", required: [.start],
       traits: Traits(recordsChanges: true),
       facts: ProductFacts(
-        deadLettersArePositions: true, offsetKeeper: .readerOrPlatform, fixed: ["retention"]
+        deadLettersArePositions: true, isMappedAsStream: true, offsetKeeper: .readerOrPlatform, fixed: ["retention"]
       ),
       client: [.skippedByKCL, ClientDefault(.poll, "1000", "a poll takes up to 1,000 records", see: "`maxRecords`")]),
   ]

@@ -9,7 +9,8 @@ extension RealSystem {
         kind: queue, log: {protocol: raft, replicas: 1}, lease: 90s, max_deliveries: 1, dlq: true, backoff: 0s, \
         late_ack: accepted, remembers: deliveries, fifo: false, dedup: none, retention: forever
         """,
-      reader: "pull: true", consumer: "max_runtime: 60s", traits: Traits(renewsLease: false)),
+      reader: "pull: true", consumer: "max_runtime: 60s", traits: Traits(renewsLease: false),
+      facts: ProductFacts(fixed: ["max_hold"])),
     RealSystem(
       name: "hangfire", title: "Hangfire on PostgreSQL",
       defaults: """

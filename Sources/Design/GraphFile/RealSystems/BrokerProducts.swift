@@ -37,14 +37,14 @@ extension RealSystem {
       name: "kafka", title: "Apache Kafka, consumer group of the Java client",
       defaults: "\(kafkaTopic), lease: 45s, max_hold: 5m, fifo: true, dedup: session",
       reader: "commit: 5s, prefetch: 500", functionReader: "batch: 100, window: 500ms, partial: all, commit: batch",
-      facts: ProductFacts(keepsAbortedRecords: true),
+      facts: ProductFacts(isMappedAsStream: true, keepsAbortedRecords: true),
       tracing: Tracing(library: .brave, systems: ["kafka"], attributes: ["kafka.topic"]),
       client: [.bufferedKafkaSend, .kafkaPoll, .skippedInKafka, .uncommittedReads(see: "isolation.level")]),
     RealSystem(
       name: "kafka_librdkafka", title: "Apache Kafka, consumer group of librdkafka",
       defaults: "\(kafkaTopic), lease: 45s, max_hold: 5m, fifo: true, dedup: none",
       reader: "commit: 5s, prefetch: 100000", consumer: "ack: poll",
-      facts: ProductFacts(keepsAbortedRecords: true),
+      facts: ProductFacts(isMappedAsStream: true, keepsAbortedRecords: true),
       tracing: Tracing(library: .brave),
       client: [
         ClientDefault(
@@ -67,7 +67,7 @@ extension RealSystem {
       defaults: "\(kafkaTopic), lease: 30s, max_deliveries: 5, backoff: 0s, fifo: false, dedup: session",
       reader: "batch: 500, commit: batch, pull: true",
       traits: Traits(renewsLease: false),
-      facts: ProductFacts(keepsAbortedRecords: true),
+      facts: ProductFacts(keepsAbortedRecords: true, maxima: "lease: 1h, max_deliveries: 10"),
       tracing: Tracing(library: .brave),
       client: [
         .bufferedKafkaSend, .uncommittedReads(see: "share.isolation.level"),

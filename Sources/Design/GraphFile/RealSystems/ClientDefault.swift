@@ -22,7 +22,7 @@ package struct ClientDefault: Equatable, Sendable {
   package let behaviour: String
   /// Where to look in the real code or configuration.
   package let realSetting: String
-  /// How long a producer that buffers repeats a send in the background.
+  /// How long a producer that buffers repeats a send in the background. May be `forever`.
   package let givesUpAfter: SimDuration?
 
   init(_ key: Key, _ value: String, _ behaviour: String, see realSetting: String, givesUpAfter: SimDuration? = nil) {

@@ -13,7 +13,7 @@ extension RealSystem {
       reader: "prefetch: 1000", traits: Traits(deliveriesBeforeParking: 5, keepsUnread: false, hasOffsets: false),
       facts: pubSub,
       tracing: Tracing(library: .pubSub, systems: ["gcp_pubsub"], namesSubscriptions: true),
-      client: pubSubClient),
+      client: pubSubClient(givingUpAfter: .seconds(600))),
     RealSystem(
       name: "pubsub_ordered", title: "Google Pub/Sub with ordering keys",
       defaults: """
@@ -24,7 +24,7 @@ extension RealSystem {
       traits: Traits(deliveriesBeforeParking: 5, keepsUnread: false, hasOffsets: false),
       facts: pubSub,
       tracing: Tracing(library: .pubSub, namesSubscriptions: true),
-      client: pubSubClient),
+      client: pubSubClient(givingUpAfter: .forever)),
     RealSystem(
       name: "servicebus", title: "Azure Service Bus queue",
       defaults: """
@@ -61,12 +61,16 @@ extension RealSystem {
       ]),
   ]
 
-  private static let pubSubClient = [
-    ClientDefault(
-      .confirmation, "false", "`publish()` only buffers", see: "what reads the result of `publish()`",
-      givesUpAfter: .seconds(600)),
-    .threads(10, see: "the `scheduler` and `flow_control` of `subscribe()` in Python"),
-  ]
+  private static func pubSubClient(givingUpAfter limit: SimDuration) -> [ClientDefault] {
+    let end = limit.finite == nil ? "until the process dies" : "until the process dies or ten minutes have passed"
+    return [
+      ClientDefault(
+        .confirmation, "false", "`publish()` only buffers, \(end)", see: "what reads the result of `publish()`",
+        givesUpAfter: limit),
+      .threads(10, see: "the `scheduler` and `flow_control` of `subscribe()` in Python"),
+    ]
+  }
+
   private static let pubSub = ProductFacts(maxima: "lease: 10m, retention: 31d, max_deliveries: 100, backoff: 10m")
   private static let serviceBus = ProductFacts(maxima: "lease: 5m, dedup: 7d")
 }

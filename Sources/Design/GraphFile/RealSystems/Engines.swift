@@ -11,14 +11,18 @@ extension RealSystem {
         attempts: server, late: ignored, timeout: 1m
         """,
       traits: Traits(assumesTimeout: true),
-      tracing: Tracing(library: .temporal)),
+      tracing: Tracing(library: .temporal),
+      client: [
+        ClientDefault(
+          .startID, "none", "the Go and Java SDKs give each start a random id", see: "the workflow id of each start")
+      ]),
     RealSystem(
       name: "restate", title: "Restate",
       defaults: """
         work: durable, retry: 69, backoff: 500ms, max_backoff: 60s, exhausted: pause, dedup_window: 24h, late: joins, \
         timeout: 11m
         """,
-      traits: Traits(namesChildRuns: true),
+      traits: Traits(namesChildRuns: true, readsByOffset: plainKafka),
       client: [.randomStartID(see: "the idempotency key or workflow id of each start")]),
     RealSystem(
       name: "step_functions", title: "AWS Step Functions, Standard",
@@ -66,7 +70,7 @@ extension RealSystem {
         work: durable, retry: 0, backoff: 1s, max_backoff: 1h, exhausted: fail, dedup_window: forever, timeout: none, \
         attempts: worker, takeover: never
         """,
-      traits: Traits(namesChildRuns: true),
+      traits: Traits(namesChildRuns: true, readsByOffset: plainKafka),
       client: [.randomStartID(see: "the workflow id of each start (`SetWorkflowID`)")]),
     RealSystem(
       name: "camunda", title: "Camunda 8",
@@ -92,6 +96,8 @@ extension RealSystem {
           see: "whether the program calls `invoke(None, config)` for open threads when it starts")
       ]),
   ]
+
+  private static let plainKafka = ["kafka", "kafka_librdkafka"]
 
   static let streamEngines: [RealSystem] = [
     RealSystem(

@@ -6,20 +6,19 @@ extension RealSystem {
     RealSystem(
       name: "celery_redis", title: "Celery on Redis",
       defaults: """
-        kind: queue, \(redisLog), lease: 1h, max_deliveries: 1, counts: \
-        failures, late_ack: accepted, remembers: deliveries, delays: consumer, fifo: false, dedup: none, retention: \
-        forever
+        kind: queue, \(redisLog), lease: 1h, max_deliveries: 1, backoff: [3m], counts: failures, late_ack: accepted, \
+        remembers: deliveries, delays: consumer, fifo: false, dedup: none, retention: forever
         """,
       reader: "prefetch: 3",
-      consumer: "ack: before", traits: Traits(renewsLease: false),
+      consumer: "ack: before", traits: Traits(renewsLease: false), facts: ProductFacts(fixed: ["max_hold"]),
       tracing: Tracing(library: .celery, attributes: ["celery.action"], guess: "that Celery's broker is Redis"),
       client: [.celeryPool]),
     RealSystem(
       name: "celery_rabbitmq", title: "Celery on RabbitMQ 4.2, classic queue",
       defaults: """
         kind: queue, log: {protocol: raft, replicas: 1, sync: 30s}, lease: 3m, max_hold: 30m, max_deliveries: 1, \
-        counts: failures, on_crash: requeue, on_timeout: stop, delays: consumer, fifo: false, dedup: none, \
-        retention: forever
+        backoff: [3m], counts: failures, on_crash: requeue, on_timeout: stop, delays: consumer, fifo: false, \
+        dedup: none, retention: forever
         """,
       reader: "prefetch: 3", consumer: "ack: before",
       tracing: Tracing(library: .celery),
@@ -32,8 +31,8 @@ extension RealSystem {
     RealSystem(
       name: "celery_sqs", title: "Celery on Amazon SQS",
       defaults: """
-        kind: queue, log: {protocol: ideal}, lease: 30m, max_deliveries: 1, counts: failures, late_ack: accepted, \
-        delays: consumer, fifo: false, dedup: none, retention: 4d
+        kind: queue, log: {protocol: ideal}, lease: 30m, max_deliveries: 1, backoff: [3m], counts: failures, \
+        late_ack: accepted, delays: consumer, fifo: false, dedup: none, retention: 4d
         """,
       reader: "prefetch: 3",
       consumer: "ack: before", traits: Traits(renewsLease: false),
@@ -77,6 +76,7 @@ extension RealSystem {
         kind: queue, log: {protocol: raft, replicas: 1}, lease: 5m, max_hold: forever, max_deliveries: 1, dlq: true, \
         backoff: 0s, remembers: deliveries, fifo: false, dedup: none, retention: forever, on_shutdown: requeue
         """,
+      traits: Traits(retriesAfterCrash: false),
       client: [.threads(3, see: "`threads` in `queue.yml`")]),
   ]
 

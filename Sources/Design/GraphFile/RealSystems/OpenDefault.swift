@@ -141,18 +141,21 @@ private struct OpenDefaultFinder {
     }.map { Site(real: $0) }
   }
 
-  /// The `key` of a call is the id of the run that it starts. That of a record may only select a partition.
+  /// The `key` of a call is the id of the run that it starts. That of a record may only select a partition, but
+  /// some engines take its offset.
   private func areStartsKeyed(_ node: NodeID) -> Bool {
     let calls = graph.stepIDs.filter { graph[$0].verb.callee.map { graph[$0].node } == node }
-    let readsChannels = graph[node].handlers.contains { !graph[$0].channels.isEmpty }
-    guard !readsChannels, !calls.isEmpty else { return false }
-    let namesChildren = RealSystem.engine(of: sources.nodes[node.index].value)?.traits.namesChildRuns == true
+    let traits = RealSystem.engine(of: sources.nodes[node.index].value)?.traits ?? .init()
+    let channels = graph[node].handlers.flatMap { graph[$0].channels }
+    guard channels.allSatisfy({ traits.namesRuns(of: graph[$0]) }), !calls.isEmpty || !channels.isEmpty else {
+      return false
+    }
     return calls.allSatisfy { step in
       let call = graph[step]
       if let key = call.verb.key { return !graph.isFresh(key) }
       // The id of a child is its position in the parent's history: a replay has the same one, and a retry the next.
       if let retries = sources.steps[step.index]["retry"], retries.text != "0" { return false }
-      return namesChildren && call.isRecorded && graph[graph[call.handler].node].engine == graph[node].engine
+      return traits.namesChildRuns && call.isRecorded && graph[graph[call.handler].node].engine == graph[node].engine
     }
   }
 

@@ -23,6 +23,8 @@ public struct ProductFacts: Sendable {
   public var mappingBatch = 100
   /// True if a failure destination other than a bucket gets only a failed batch's stream position, not its records.
   public var deadLettersArePositions = false
+  /// True for a log that Lambda's event source mapping reads. Only that mapping limits retries and parks records.
+  package var isMappedAsStream = false
   public var offsetKeeper = OffsetKeeper.broker
   /// True if the records of an aborted transaction stay in the log, where a reader can ask for them.
   var keepsAbortedRecords = false

@@ -1,5 +1,6 @@
 import Documents
 import Primitives
+import ProgressGraph
 
 /// A real message broker or workflow engine that a graph file can name, modelled by its documented defaults.
 struct RealSystem: Sendable {
@@ -34,6 +35,8 @@ struct RealSystem: Sendable {
     var deliveriesBeforeParking: Int?
     /// If true, `max_deliveries` implies `dlq: true`.
     var parksAtLimit = false
+    /// If false, `max_deliveries` stands for retries in the job's code, which never learns that its worker was killed.
+    var retriesAfterCrash = true
     /// If true, a `dlq` implies `dlq_expired: true`.
     var parksExpired = false
     /// The replica count that release 0.2.0 gave this broker. Faults that name those replicas now hit its only replica.
@@ -50,12 +53,16 @@ struct RealSystem: Sendable {
     var keyedStartMemory: SimDuration?
     /// True if a run that another run of the same engine starts gets its id from that parent.
     var namesChildRuns = false
+    /// The products that the engine reads with a consumer of its own, which names each run after its record's offset.
+    var readsByOffset: [String] = []
     /// True if the real engine has no default `timeout`, so the model assumes one and raises it for long steps.
     var assumesTimeout = false
     /// The default settings that apply instead when a node has `guarantee: exactly_once`.
     var exactlyOnce: Defaults = ""
     /// True if `guarantee: exactly_once` also makes the engine read only committed records.
     var exactlyOnceReadsCommitted = false
+
+    func namesRuns(of channel: Channel) -> Bool { channel.product.map(readsByOffset.contains) == true }
   }
 
   enum RequiredKey: String, Sendable {

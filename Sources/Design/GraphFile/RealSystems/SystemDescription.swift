@@ -39,6 +39,7 @@ extension RealSystem.Traits {
       holdIsRuntime ? "A `max_hold` that you write is the default `max_runtime` of the node." : nil,
       deliveriesBeforeParking.map { "With a `dlq`, `max_deliveries` is \($0)." },
       parksAtLimit ? "With `max_deliveries`, `dlq` is `true`." : nil,
+      retriesAfterCrash ? nil : "A lease that expires ends a record's deliveries, whatever `max_deliveries` says.",
       parksExpired ? "With a `dlq` on the channel, `dlq_expired` is `true`." : nil,
       formerReplicas.map { "With one replica, a fault on any of the first \($0) affects that one." },
       functionQueue.text.isEmpty
@@ -48,6 +49,10 @@ extension RealSystem.Traits {
       assumesTimeout ? "The assumed `timeout` grows to twice the time that a step takes without faults." : nil,
       exactlyOnce.text.isEmpty ? nil : "With `guarantee: exactly_once`: `{\(exactlyOnce.text)}`",
       exactlyOnceReadsCommitted ? "With `guarantee: exactly_once`, it reads only committed records." : nil,
+      readsByOffset.isEmpty
+        ? nil
+        : "If only \(readsByOffset.map { "`\($0)`" }.joined(separator: " or ")) triggers the node, a run is named "
+          + "after its record's offset, and `dedup_window` is `forever`.",
       keyedStartMemory.map {
         "A start by a call with a `key` is remembered for \($0.microseconds / SimDuration.hours(1).microseconds)h."
       },

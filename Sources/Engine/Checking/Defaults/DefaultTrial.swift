@@ -110,7 +110,8 @@ final class DefaultTrial: Sendable {
     return !violation.isDeclared && !known.contains { $0.isSameFailure(as: violation) && $0.cause <= violation.cause }
   }
 
-  /// The same loss after an outage that makes the producer give up. A live one would repeat a single dropped message.
+  /// The same loss after an outage that makes the producer give up, or in which one that never does is killed. A live
+  /// one would repeat a single dropped message.
   private func outlastingProducer(_ found: ViolationReport, _ defaults: [OpenDefault], in edited: LoadedGraph)
     -> ViolationReport?
   {
@@ -118,12 +119,20 @@ final class DefaultTrial: Sendable {
       let site = defaults[0].sites.first(where: { $0.channel.map { graph[$0].name } == found.subject }),
       let limit = site.real.givesUpAfter
     else { return nil }
-    let outage: YamlValue = [
-      "crash": .string("\(found.subject)/broker"), "at": "0s", "restart": .word((limit * 2).written),
-    ]
-    guard case .success(let fault) = GraphReader.decodeFault(outage.text(isJSON: false), in: graph) else { return nil }
+    func crash(_ target: String, at start: SimDuration, restart: SimDuration) -> YamlValue {
+      ["crash": .string(target), "at": .word(start.written), "restart": .word(restart.written)]
+    }
+    let outage = limit.finite.map { $0 * 2 } ?? .seconds(60)
+    var faults = [crash("\(found.subject)/broker", at: .zero, restart: outage)]
+    if limit.finite == nil {
+      faults.append(crash(graph[defaults[0].node].name, at: outage - .seconds(1), restart: .seconds(1)))
+    }
     var longer = found
-    longer.faults = [FaultText(graph: graph).named(fault)]
+    longer.faults = []
+    for text in faults.map({ $0.text(isJSON: false) }) {
+      guard case .success(let fault) = GraphReader.decodeFault(text, in: graph) else { return nil }
+      longer.faults.append(FaultText(graph: graph).named(fault))
+    }
     guard let plan = Lab.plan(of: longer, in: edited) else { return nil }
     let seeded = RunOptions(seed: found.seed ?? options.run.seed, logs: options.run.logs)
     let run = Lab.run(edited, plan, seeded, isTold: false) { _ in pace() }.scenarios.first

@@ -23,6 +23,7 @@ extension BrokerMachine {
   func fate(of entry: LaneEntry, at consumer: NodeID) -> PoisonPolicy {
     let row = deployment.consumer(consumer, of: channel)
     guard counts(entry.lease), let limit = row.deliveryLimit else { return .block }
+    if !settings.retriesAfterCrash, settings.onCrash == .lease, entry.lease.end == .lapsed { return row.fateAtLimit }
     return entry.deliveries - entry.uncounted >= limit ? row.fateAtLimit : .block
   }
 

@@ -6,21 +6,59 @@ import Text
 
 /// What an edit of the design means in the real system.
 extension Change {
-  /// The product's own setting, or the code to write. Nil if there is nothing to add to the diff.
+  /// For each edited key, the real setting, general words for one, or the code to write.
   ///
   /// - Parameter graph: the edited design.
-  func inPractice(in graph: Graph) -> String? {
+  func inPractice(in graph: Graph) -> [String] {
     // `TemplateSuggestion` has the property, in the spelling of the infrastructure file.
-    guard !graph.isOnPlatform else { return kind.needs.map { "code to write: \($0)" } }
-    let code = codeToWrite(in: graph).map { "code to write: \($0)" }
-    if let code, pattern != nil, pattern != .namedRun { return code }
-    let settings = settings(in: graph)
-    let named = settings.compactMap(\.realName).withoutRepeats
-    guard named.isEmpty else { return named.joined(separator: "; ") }
-    // The other keys of dead letters only send each failure to the `dlq`.
-    let isSecondary = kind == .deadLetters && settings.first?.key != "dlq"
-    guard !isSecondary, ![.structure, .setting].contains(kind) else { return nil }
-    return Self.wordsWithoutCode[kind] ?? code ?? settings.first?.generalWords
+    guard !graph.isOnPlatform else { return kind.needs.map { ["code to write: \($0)"] } ?? [] }
+    return operations.flatMap { inPractice($0, in: graph) }.withoutRepeats
+  }
+
+  private func inPractice(_ operation: Operation, in graph: Graph) -> [String] {
+    if case .annotate = operation { return [] }
+    var setting: EditedSetting?
+    if case .set(let part, let key, let value) = operation {
+      setting = EditedSetting(kind == .sync ? "sync" : key, to: value.text(isJSON: false), of: part, in: graph)
+    }
+    let names = setting?.realNames ?? [nil]
+    // Users know what their own edits mean.
+    guard ![.structure, .setting].contains(kind) else { return names.compactMap(\.self) }
+    // New retries are more than a limit.
+    let general = kind == .retry && setting?.key == "retry" ? nil : setting?.generalWords
+    return names.map { $0 ?? general ?? words(for: operation, in: graph) }
+  }
+
+  private func words(for operation: Operation, in graph: Graph) -> String {
+    let kind = kind(of: operation)
+    if let words = Self.wordsWithoutCode[kind] { return words }
+    let code: String? =
+      if [.key, .providerKeys].contains(kind), pattern != .namedRun {
+        keyCode(at: operation.part, in: graph)
+      } else if kind == .reorder {
+        "do the commit first"
+      } else if kind == .commitLast {
+        "do the step before the transaction begins"
+      } else {
+        (kind == self.kind ? pattern?.code : nil) ?? kind.needs ?? Self.codeByKind[kind]
+      }
+    return "code to write: \(code ?? kind.purpose)"
+  }
+
+  /// Some keys accompany edits of several kinds, and mean the same in each.
+  private func kind(of operation: Operation) -> RemedyKind {
+    guard case .set(let part, let key, let value) = operation else { return kind }
+    if case .path = part { return kind }
+    switch key {
+    // For an order, it selects the partition.
+    case "key": return kind == .order ? kind : .key
+    case "work": return value.text(isJSON: false) == WorkControl.idempotent.rawValue ? .idempotent : kind
+    case "version": return .version
+    case "timeout", "within": return .timeouts
+    case "exhausted": return .pause
+    case "early": return .earlySignals
+    default: return kind
+    }
   }
 
   private static let wordsWithoutCode: [RemedyKind: String] = [
@@ -28,29 +66,21 @@ extension Change {
     .owner: "an alarm on the dead letters, and someone who redrives them",
     .lockLease: "set the expiry of the lock in the code that takes it",
     .timeouts: "a timeout in the configuration or code of the caller",
+    .expiry: "a setting, or else code to write: the time to live of the row",
+    .noExpiry: "a setting, or else code to write: the time to live of the row",
+    .log: "a setting of the log: how many replicas must have a record before it is confirmed",
   ]
 
-  private func codeToWrite(in graph: Graph) -> String? {
-    // These accompany several patterns, and mean the same in each.
-    if [.deadLetters, .owner, .deliveries, .counting].contains(kind) { return nil }
-    if [.key, .providerKeys].contains(kind), pattern != .namedRun { return keyCode(in: graph) }
-    if kind == .retry, settings(in: graph).contains(where: { $0.key == "key" }) {
-      return "retry with backoff, and send the same key with every attempt"
-    }
-    if kind == .reorder { return "do the commit first" }
-    if kind == .commitLast { return "do the step before the transaction begins" }
-    return pattern?.code ?? kind.needs ?? Self.codeByKind[kind]
-  }
-
-  private func keyCode(in graph: Graph) -> String {
-    let steps = operations.compactMap { operation -> StepID? in
-      guard case .step(_, _, let label) = operation.part else { return nil }
+  private func keyCode(at part: Part, in graph: Graph) -> String {
+    let steps = ([part] + operations.map(\.part)).lazy.compactMap { part -> StepID? in
+      guard case .step(_, _, let label) = part else { return nil }
       // A later edit may have moved the step to a new consumer.
-      return graph.step(operation.part) ?? graph.stepIDs.last { graph[$0].label == label }
+      return graph.step(part) ?? graph.stepIDs.last { graph[$0].label == label }
     }
-    let isOwnWrite = steps.contains { if case .write = graph[$0].verb { true } else { false } }
-    return isOwnWrite
-      ? "store the key with the row, under a unique index" : "send the same idempotency key with every attempt"
+    guard let step = steps.first, case .write = graph[step].verb else {
+      return "send the same idempotency key with every attempt"
+    }
+    return "store the key with the row, under a unique index"
   }
 
   /// For lookup only.
@@ -68,6 +98,7 @@ extension Change {
     .cancels: "remember each undo, and refuse a request that arrives after it",
     .acknowledgement: "acknowledge only after the work",
     .version: "write only what is newer than what is stored",
+    .order: "keep the work for one value of the field together, and do it in turn",
     .recorded: "store the result before acting on it",
     .pause: "after the last retry, wait for a person in place of failing, unless the engine can pause a run",
     .precondition: "move the step",
@@ -76,14 +107,6 @@ extension Change {
     .storedRow: "keep the row in storage that outlives the process",
     .sweep: "a scheduled job that finds old rows, and queues their work again",
   ]
-
-  private func settings(in graph: Graph) -> [EditedSetting] {
-    operations.compactMap { operation in
-      if case .remove(let part, let key) = operation { return EditedSetting(key, to: nil, of: part, in: graph) }
-      guard case .set(let part, let key, let value) = operation else { return nil }
-      return EditedSetting(kind == .sync ? "sync" : key, to: value.text(isJSON: false), of: part, in: graph)
-    }
-  }
 }
 
 extension RemedyPattern {

@@ -23,7 +23,7 @@ package struct RemedyNotes: Sendable {
     if !parts.isEmpty { costs.append("you also have to run \(enumerated(parts))") }
     let isFree = costs.isEmpty && measured != nil
     price = isFree ? ["none in these runs: nothing new waits, is parked or is answered early"] : costs
-    inPractice = remedies.inOrderOfTitle.compactMap(\.inPractice).withoutRepeats
+    inPractice = remedies.inOrderOfTitle.flatMap(\.inPractice).withoutRepeats
     assumptions = remedies.compactMap(\.assumption).withoutRepeats
   }
 

@@ -134,8 +134,9 @@ import Testing
   ])
   func `a remedy names what does the work`(file: String, edit: String, right: String, wrong: String) throws {
     let text = try fixture("practice/\(file).yaml")
-    // Some of these fail only on their product's log.
-    let fixes = FixSearch.plan(for: load(text), FixRequest(), pace: { _ in .goOn }).fixes
+    // Redis loses its jobs only on its own log.
+    let plan = FixSearch.plan(for: load(text), FixRequest(), pace: { _ in .goOn })
+    let fixes = plan.fixes + [plan.partial?.fix].compactMap(\.self)
     let fix = try #require(
       fixes.first { fix in
         fix.text.split(separator: "\n").contains { $0.contains(edit) && !text.split(separator: "\n").contains($0) }

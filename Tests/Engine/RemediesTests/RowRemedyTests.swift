@@ -68,8 +68,8 @@ import Testing
       .key,
       shop(
         "",
-        "{read: a, row: x, found: [{effect: b«|, key: request_id»}]}, "
-          + "{write: a, key: id, row: x, if: unchanged, else: [{effect: c«|, key: request_id»}]}")
+        "{read: a, row: x, found: [{effect: b«|, key: id»}]}, "
+          + "{write: a, key: id, row: x, if: unchanged, else: [{effect: c«|, key: id»}]}")
     ),
     (.key, shop("", "{effect: mail«|, key: mail_id»}") + "\nexpect: {once: [{mail: mail_id}]}"),
   ]

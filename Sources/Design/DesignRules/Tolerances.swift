@@ -22,12 +22,26 @@ struct Tolerances {
   /// The reason of a tolerance, if every anomaly that the finding predicts is tolerated wherever it can occur.
   func reason(toAccept finding: Finding) -> String? {
     guard let guide = RuleBook.guide(to: finding.code), guide.cause != nil else { return nil }
-    let reasons = (finding.anomalies ?? guide.anomalies).map { reason(toAccept: $0, of: finding) }
+    let reasons = (finding.anomalies ?? guide.anomalies).map { code in
+      reason(toAccept: code, of: finding) ?? (code == .partial || code == .saga ? reason(toLoseRestOf: finding) : nil)
+    }
     return reasons.contains(nil) ? nil : reasons.first ?? nil
   }
 
+  /// The reason of a tolerance that names the step's effect or the work that it belongs to.
+  func reason(toAccept code: AnomalyCode, at step: StepID) -> String? {
+    entries(for: code).first { entry in
+      guard let name = entry.subject.map({ graph[$0] }) else { return false }
+      return design.names(of: step).contains(name) || covers(name, graph[step].handler)
+    }?.because
+  }
+
+  private func entries(for code: AnomalyCode) -> [Expectations.Tolerance] {
+    graph.expectations.tolerate.filter { $0.anomaly == code && $0.under.isEmpty }
+  }
+
   private func reason(toAccept code: AnomalyCode, of finding: Finding) -> String? {
-    let entries = graph.expectations.tolerate.filter { $0.anomaly == code && $0.under.isEmpty }
+    let entries = entries(for: code)
     guard !entries.isEmpty else { return nil }
     let handlers = handlers(of: finding)
     let whole = entries.first { entry in
@@ -35,18 +49,45 @@ struct Tolerances {
       return name == finding.subject || !handlers.isEmpty && handlers.allSatisfy { covers(name, $0) }
     }
     if let whole { return whole.because }
-    let reasons = effects(of: finding, from: handlers).map { step in
-      entries.first { entry in
-        guard let name = entry.subject.map({ graph[$0] }) else { return false }
-        return design.names(of: step).contains(name) || covers(name, graph[step].handler)
-      }?.because
+    // An external repeats an effect for its caller.
+    if code == .dup, case .step(let step, _) = finding.place, let callee = graph[step].verb.callee,
+      design.node(of: callee).kind == .external, let reason = reason(toAccept: code, at: step)
+    {
+      return reason
+    }
+    let reasons = effects(of: finding, from: handlers).map { reason(toAccept: code, at: $0) }
+    return reasons.contains(nil) ? nil : reasons.first ?? nil
+  }
+
+  /// Half-done work is accepted if `LOST` is, for each effect that it can lack.
+  private func reason(toLoseRestOf finding: Finding) -> String? {
+    let entries = graph.expectations.tolerate.filter { $0.anomaly == .lost && $0.under.isEmpty }
+    guard !entries.isEmpty else { return nil }
+    let reasons = handlers(of: finding).flatMap(stepsAfterFirstEffect).flatMap(effects(of:)).map { step in
+      entries.first { $0.subject.map { design.names(of: step).contains(graph[$0]) } ?? false }?.because
     }
     return reasons.contains(nil) ? nil : reasons.first ?? nil
   }
 
-  /// True if the name is that of the handler's node, or of a channel from which all of the handler's work comes.
+  /// Half-done work has done its first step with an effect, unless it can go on without that one.
+  private func stepsAfterFirstEffect(of handler: HandlerID) -> [StepID] {
+    let steps = index.forwardSteps(of: handler).filter { !effects(of: $0).isEmpty }
+    guard let first = steps.first, index[first].isCertain, !graph[first].verb.isUnconfirmed,
+      graph.inlineBlocks(of: first).isEmpty,
+      graph.nesting(of: first).dropFirst().allSatisfy({ graph[$0].verb.isTransaction || graph[$0].isPlainBlock })
+    else { return steps }
+    if case .call(let call) = graph[first].verb, !call.isAwaited { return steps }
+    return steps.dropFirst().filter { !design.guards.commitTogether(first, $0) }
+  }
+
+  /// The steps with the effects that this one has or leads to.
+  private func effects(of step: StepID) -> [StepID] {
+    isEffect(step) ? [step] : effects(from: index.receivers(of: step))
+  }
+
+  /// True if the name is that of the handler or its node, or of a channel from which all of the handler's work comes.
   private func covers(_ name: String, _ handler: HandlerID) -> Bool {
-    if design.node(of: handler).name == name { return true }
+    if design.node(of: handler).name == name || graph.title(of: handler) == name { return true }
     guard let channel = index.channel(named: name) else { return false }
     let downstream = Set(flow.reached(from: [index.vertex(of: channel)]))
     var waiting = [handler.index]
@@ -72,13 +113,18 @@ struct Tolerances {
 
   /// The effects that the finding names, or else all that these handlers lead to.
   private func effects(of finding: Finding, from handlers: [HandlerID]) -> [StepID] {
-    let reached = Set(flow.reached(from: handlers.map(\.index)))
-    let all = graph.stepIDs.filter { step in
-      // A call or a message stands for the work of its receivers, if the design does not describe that.
-      reached.contains(graph[step].handler.index) && design.bearsWork(step)
-        && index.receivers(of: step).allSatisfy { graph[$0].steps.isEmpty }
-    }
+    let all = effects(from: handlers)
     let named = all.filter { design.names(of: $0).contains(where: finding.names.contains) }
     return named.isEmpty ? all : named
+  }
+
+  private func effects(from handlers: [HandlerID]) -> [StepID] {
+    let reached = Set(flow.reached(from: handlers.map(\.index)))
+    return graph.stepIDs.filter { reached.contains(graph[$0].handler.index) && isEffect($0) }
+  }
+
+  /// A call or a message stands for the work of its receivers, if the design does not describe that.
+  private func isEffect(_ step: StepID) -> Bool {
+    design.bearsWork(step) && index.receivers(of: step).allSatisfy { graph[$0].steps.isEmpty }
   }
 }

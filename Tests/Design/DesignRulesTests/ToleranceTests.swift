@@ -27,6 +27,12 @@ import Testing
     #expect(try findings([entry]).map(\.because) == [nil])
   }
 
+  @Test(arguments: [("metric", "`charge` can"), ("charge", "`metric` can"), ("worker", "`metric` and `charge` can")])
+  func `an open finding does not blame a tolerated effect`(_ tolerated: String, _ beginning: String) throws {
+    let found = try #require(findings(["DUP, of: \(tolerated)"]).first)
+    #expect(found.message.hasPrefix(beginning) && found.names == ["metric", "charge"])
+  }
+
   @Test(arguments: [("2028-01-01", "waived"), ("2026-01-01", "harmless")])
   func `a waiver beside a tolerance is no finding`(_ until: String, _ reason: String) throws {
     let found = try findings(["DUP"], more: "allow: [{rule: HW202, because: waived, until: \(until)}]")

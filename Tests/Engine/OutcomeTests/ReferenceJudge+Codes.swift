@@ -95,7 +95,9 @@ extension ReferenceJudge {
       return outage == .forever && !isRecovered ? .waiting : nil
     case .stuck: return longFaultExcuse(Gap(state: .stuck, holder: key))
     case .lost: return works(of: key.root).contains(where: hasExpired) ? .expired : timer(key.root)
-    case .partial, .saga: return groupExcuse(lacking: lacking.isEmpty ? own : lacking, done: done, key.root)
+    case .partial, .saga:
+      return groupExcuse(lacking: lacking.isEmpty ? own : lacking, done: done, key.root)
+        ?? tolerance(code, ofHalfDone: key)
     default: return nil
     }
   }

@@ -86,8 +86,10 @@ extension ReferenceJudge {
     graph.stepIDs.filter { graph[$0].verb.ownEffect != nil && isDue($0, root) }.flatMap { openGaps(before: $0, root) }
   }
 
+  func isOpen(_ step: StepID, _ root: UInt64) -> Bool { isDue(step, root) && !openGaps(before: step, root).isEmpty }
+
   /// Steps that handle a failure count once they have begun, whatever an expectation lists.
-  private func isDue(_ step: StepID, _ root: UInt64) -> Bool {
+  func isDue(_ step: StepID, _ root: UInt64) -> Bool {
     !isForbidden(step) && !isInUndecidedTurn(step, root) && !awaitsDeadLetter(step, root)
       && lineage(step).allSatisfy {
         design[$0].role == .forward || table[Key(root: root, handler: graph[$0].handler)].begun.contains($0)
@@ -204,7 +206,7 @@ extension ReferenceJudge {
   // MARK: What remains
 
   /// A message that has a consumer.
-  private func isCarrier(_ step: StepID) -> Bool {
+  func isCarrier(_ step: StepID) -> Bool {
     graph[step].verb.output != nil && !design.receivers(of: step).isEmpty
   }
 

@@ -102,12 +102,11 @@ struct ReferenceJudge {
       let later = (isSkippedForRow ? roots.compactMap(pendingWork).first : nil) ?? timer(root)
       return counting.map { gap in
         let hasEffect = remaining(root).contains { $0.unit.handler == gap.holder.handler }
-        let isStuck = gap.state == .stuck || isRecovered && gap.state == .parked
-        let codes: [AnomalyCode] = isStuck ? [.stuck] : hasEffect ? [.lost, .partial] : [.lost]
+        let codes: [AnomalyCode] = isStuck(gap) ? [.stuck] : hasEffect ? [.lost, .partial] : [.lost]
         let owner = [.handled, .ignored].contains(gap.state) ? graph[graph[graph[step].handler].node].name : nil
         return Violation(
           reason: "\(gap.state) in \(node(gap.holder).name)",
-          excuse: excuse(gap, isOnce: isOnce) ?? tolerance(codes, name, gap.holder.handler)
+          excuse: excuse(gap, isOnce: isOnce) ?? tolerance(codes, name, nil) ?? tolerance(codes, at: gap, before: step)
             ?? owner.flatMap { tolerance([.lost], design.name(spelled: $0), nil) } ?? later)
       }
     }
@@ -167,7 +166,8 @@ struct ReferenceJudge {
     return Violation(
       reason: "lacks \(lacking.map { graph[$0].label })",
       excuse: groupExcuse(lacking: lacking, done: done, root)
-        ?? [done.map(\.step), lacking].compactMap { tolerance(codes, nil, last.unit.handler, leadingTo: $0) }.first)
+        ?? [done.map(\.step), lacking].compactMap { tolerance(codes, nil, last.unit.handler, leadingTo: $0) }.first
+        ?? tolerance(codes, ofLacking: lacking, root))
   }
 
   func groupExcuse(lacking: [StepID], done: [AppliedEffect], _ root: UInt64) -> Excuse? {
@@ -219,6 +219,13 @@ struct ReferenceJudge {
       let node = graph[handler].node
       if steps.allSatisfy({ lineage($0).contains { graph[graph[$0].handler].node == node } }) {
         names.append(graph[node].name)
+      }
+      if steps.allSatisfy({ lineage($0).contains { graph[$0].handler == handler } }) {
+        names.append(graph.title(of: handler))
+      }
+      if codes == [.dup], graph[node].kind == .external {
+        let callers = design.callers(of: handler).map { graph[$0].handler }
+        names += callers.flatMap { [graph[graph[$0].node].name, graph.title(of: $0)] }
       }
       names += channels(above: graph[handler].steps[0]).filter { name in
         steps.allSatisfy { channels(above: $0).contains(name) }

@@ -63,7 +63,8 @@ enum UnprotectedWork: Rule {
     anomalies: [.dup], remedies: [.key, .version, .storedRow, .transaction, .idempotent])
 
   static func findings(in design: Design) -> [Finding] {
-    design.graph.handlerIDs.compactMap { handler in
+    let tolerances = Tolerances(design)
+    return design.graph.handlerIDs.compactMap { handler in
       let node = design.node(of: handler)
       switch node.kind {
       // An overlay says what they do, and HW204 waits for its `expect`.
@@ -85,18 +86,23 @@ enum UnprotectedWork: Rule {
       }
       let isExempt = exposed.isEmpty
       let effects = isExempt ? guarded : exposed
-      guard let first = effects.first else { return formerFinding(about: handler, design) }
+      // Beside an effect that must not repeat, those that may are left out of the text.
+      let untolerated = effects.filter { tolerances?.reason(toAccept: .dup, at: $0) == nil }
+      let shown = untolerated.isEmpty ? effects : untolerated
+      guard let first = shown.first else { return formerFinding(about: handler, design) }
       let ofBlock = design.repetitionByBlock(of: first)
       guard let repetition = ofBlock ?? ofHandler else { return nil }
       let repeated = ofBlock == nil ? "`\(node.name)`" : "a block of `\(node.name)`"
-      let names = effects.compactMap { design.graph[$0].verb.ownEffect.map { design.graph[$0] } }
+      func names(of steps: [StepID]) -> [String] {
+        steps.compactMap { design.graph[$0].verb.ownEffect.map { design.graph[$0] } }
+      }
       let marker = design.markerInMemory(before: first).map {
         [Finding.Related(.step($0), "a restart forgets this row, and no other instance sees it")]
       }
       return Finding(
-        node.name, "\(listed(names)) can happen twice: \(repeated) can run again, and does not deduplicate",
-        at: .step(first), names: names,
-        related: effects.dropFirst().prefix(3).map { .init(.step($0), "also this step") }
+        node.name, "\(listed(names(of: shown))) can happen twice: \(repeated) can run again, and does not deduplicate",
+        at: .step(first), names: names(of: effects),
+        related: shown.dropFirst().prefix(3).map { .init(.step($0), "also this step") }
           + (marker ?? []) + [design.explanation(of: repetition, of: handler)],
         // A bounded counter may be there to count the attempts.
         grade: effects.allSatisfy { design.graph[$0].isTransition && design.graph[$0].row?.isGuarded == true }

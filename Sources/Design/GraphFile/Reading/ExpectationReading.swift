@@ -130,10 +130,15 @@ extension GraphAssembly {
     guard code != nil || !under.isEmpty, let because = item["because"]?.text else { return }
     var subject: NameID?
     if let of = item["of"], let text = of.text {
-      if nodeIDs[text] == nil, rowPositions[text] == nil, name(of, known, alsoNodes: true) == nil { return }
+      let isPart = nodeIDs[text] != nil || rowPositions[text] != nil || handlerTitles.contains(text)
+      if !isPart, name(of, known, alsoNodes: true, suggesting: handlerTitles) == nil { return }
       subject = intern(of)
     }
     graph.expectations.tolerate.append(.init(anomaly: code, subject: subject, under: under, because: because))
+  }
+
+  private var handlerTitles: [String] {
+    graph.handlerIDs.filter { graph[$0].name != nil && !graph[$0].isVisit }.map(graph.title(of:))
   }
 
   private mutating func names(_ list: [Item]?, _ known: Set<NameID>, also branches: Set<String> = []) -> [NameID] {
@@ -149,7 +154,9 @@ extension GraphAssembly {
   }
 
   /// A name that some step produces, or a channel's; nil with an error where there is none.
-  mutating func name(_ item: Item, _ known: Set<NameID>, alsoNodes: Bool = false) -> NameID? {
+  mutating func name(_ item: Item, _ known: Set<NameID>, alsoNodes: Bool = false, suggesting others: [String] = [])
+    -> NameID?
+  {
     guard let text = item.validName else { return nil }
     if let id = nameIDs[text], known.contains(id) { return id }
     if channelIDs[text] != nil { return intern(text, at: item) }
@@ -162,7 +169,7 @@ extension GraphAssembly {
       return nil
     }
     var candidates = producedTexts(known)
-    if alsoNodes { candidates += graph.nodes.map(\.name) }
+    if alsoNodes { candidates += graph.nodes.map(\.name) + others }
     let what = alsoNodes ? "effect, event, channel or node" : "effect, event or channel"
     findings.unknown(.unknownName, at: item, what, named: text, among: candidates)
     return nil

@@ -140,7 +140,7 @@ enum Tables {
     "a tolerance",
     [
       .init("anomaly", .scalar([.anomaly]), "The code.", default: "required; with `under`, all"),
-      .init("of", .anyName, "The effect, row, node or channel.", default: "all"),
+      .init("of", .anyName, "The effect, row, channel, node or `node.handler`.", default: "all"),
       .init(
         "under", .oneOrMore([.word(FaultCondition.allCases.map(\.rawValue))]),
         "Limits it to runs with one of these kinds of fault, a `race` or a `long_outage`.", default: "every run",

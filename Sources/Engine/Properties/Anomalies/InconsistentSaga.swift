@@ -6,20 +6,9 @@ import ProgressGraph
 func splitGroups(_ evidence: Evidence) -> [Anomaly] {
   var anomalies: [Anomaly] = []
   for (position, group) in evidence.graph.expectations.allOrNone.enumerated() {
-    let isCommon = group.allSatisfy(evidence.catalogue.values.agreed.contains)
     for root in evidence.ledger.roots
     where group.contains(where: { !evidence.effects(named: $0, under: root.root).isEmpty }) {
-      func applied(_ name: NameID) -> [Int] {
-        // The row of the request that won the race is not the loser's.
-        isCommon && evidence.rejectedWrites(of: name, under: root.root).isEmpty
-          ? evidence.effects(named: name) : evidence.effects(named: name, under: root.root)
-      }
-      let remaining = group.map { applied($0).filter { !evidence.isUndone[$0] } }
-      let items = evidence.judgedItems(of: group.map { evidence.catalogue.values.fields[$0] }, under: [root.root])
-      func members(of item: JudgedItem) -> [[Int]] { remaining.map { $0.filter { evidence.counts($0, for: item) } } }
-      func isSplit(_ members: [[Int]]) -> Bool { members.contains([]) && members.contains { !$0.isEmpty } }
-      guard let item = items.first(where: { isSplit(members(of: $0)) }) else { continue }
-      let standing = members(of: item)
+      guard let (item, standing) = evidence.splitItems(of: group, under: root.root).first else { continue }
       let present = standing.filter { !$0.isEmpty }
       let last = present.joined().max { evidence.ledger.effects[$0].lastAt < evidence.ledger.effects[$1].lastAt }
       guard let last, let work = evidence.ledger.effects[last].works.last else { continue }
@@ -76,6 +65,21 @@ func abandonedRuns(_ evidence: Evidence) -> [Anomaly] {
 }
 
 extension Evidence {
+  /// The items of a request that have only some members of the group, with the effects that stand of each member.
+  func splitItems(of group: [NameID], under root: UInt64) -> [(item: JudgedItem, standing: [[Int]])] {
+    let isCommon = group.allSatisfy(catalogue.values.agreed.contains)
+    func applied(_ name: NameID) -> [Int] {
+      // The row of the request that won the race is not the loser's.
+      isCommon && rejectedWrites(of: name, under: root).isEmpty
+        ? effects(named: name) : effects(named: name, under: root)
+    }
+    let remaining = group.map { applied($0).filter { !isUndone[$0] } }
+    return judgedItems(of: group.map { catalogue.values.fields[$0] }, under: [root]).compactMap { item in
+      let standing = remaining.map { $0.filter { counts($0, for: item) } }
+      return standing.contains([]) && standing.contains { !$0.isEmpty } ? (item, standing) : nil
+    }
+  }
+
   /// True for a split group that lacks only superseded writes.
   func isSuperseded(_ split: Anomaly) -> Bool {
     guard case .group(let position) = split.subject else { return false }

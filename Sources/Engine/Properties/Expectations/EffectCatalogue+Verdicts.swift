@@ -35,6 +35,13 @@ extension EffectCatalogue {
     }
   }
 
+  /// The entries that have its code and apply to the run, whatever their `of`.
+  func tolerances(withCodeOf anomaly: Anomaly, under conditions: [FaultCondition]) -> [Expectations.Tolerance] {
+    var codes = [anomaly.code]
+    if case .group(let position) = anomaly.subject, isLocalGroup[position] { codes.append(.partial) }
+    return graph.expectations.tolerate.filter { codes.contains(where: $0.covers) && $0.applies(under: conditions) }
+  }
+
   /// The entry of `tolerate` that accepts the anomaly (docs/expectations-reference.md#tolerances).
   ///
   /// - Parameter channels: those whose records led to its work.
@@ -42,11 +49,7 @@ extension EffectCatalogue {
     of anomaly: Anomaly, after channels: [ChannelID], under conditions: [FaultCondition] = [],
     isMissing: (NameID) -> Bool
   ) -> Expectations.Tolerance? {
-    var codes = [anomaly.code]
-    if case .group(let position) = anomaly.subject, isLocalGroup[position] { codes.append(.partial) }
-    let entries = graph.expectations.tolerate.filter {
-      codes.contains(where: $0.covers) && $0.applies(under: conditions)
-    }
+    let entries = tolerances(withCodeOf: anomaly, under: conditions)
     func entry(_ name: NameID) -> Expectations.Tolerance? { entries.first { $0.subject == name } }
     var absent: [NameID]?
     if case .group(let position) = anomaly.subject, !anomaly.standing.isEmpty {
@@ -68,6 +71,7 @@ extension EffectCatalogue {
     if let node = anomaly.handler.map({ graph[graph[$0].node] }), isAnswerable(node.handlers) {
       places.append(node.name)
     }
+    if let handler = anomaly.handler, isAnswerable([handler]) { places.append(graph.title(of: handler)) }
     if let entry = entries.first(where: { $0.subject.map { places.contains(graph[$0]) } ?? true }) { return entry }
     func entry(forAll names: [NameID], but spared: Int = 0) -> Expectations.Tolerance? {
       names.count { entry($0) == nil } <= spared ? names.compactMap(entry).first : nil

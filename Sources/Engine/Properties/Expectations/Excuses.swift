@@ -11,6 +11,7 @@ final class Excuses {
   private let evidence: Evidence
   /// By root.
   let failures: [UInt64: CleanFailure]
+  private let rows: [Outcome.Row]
   private lazy var isOutlasted = evidence.outlastedRoots()
   private lazy var expiredRoots = Set(evidence.ledger.stored.filter(evidence.outlastsRetention).map(\.root))
   /// The first work of any trigger that is parked or waiting.
@@ -27,6 +28,7 @@ final class Excuses {
 
   init(_ outcome: Outcome) {
     evidence = outcome.evidence
+    rows = outcome.rows
     failures = Dictionary(uniqueKeysWithValues: outcome.failures.map { ($0.root, $0) })
   }
 
@@ -214,7 +216,7 @@ final class Excuses {
   }
 
   /// What has not come true, for a violation of `ends` or `then`.
-  private func goal(of anomaly: Anomaly) -> (term: Expectations.Term, field: NameID?)? {
+  func goal(of anomaly: Anomaly) -> (term: Expectations.Term, field: NameID?)? {
     if anomaly.code == .stuck, case .row(let row, _) = anomaly.subject {
       return (.row(row, graph.rows[row].values), graph.rows[row].field)
     }
@@ -230,9 +232,8 @@ final class Excuses {
     let isPartial = evidence.ledger.root(row.root)?.effects.contains {
       !evidence.isUndone[$0] && graph[evidence.ledger.effects[$0].step].handler == gap.handler
     }
-    let isStuck = gap.state == .stuck || gap.state == .parked && evidence.isRecovered
-    let codes: [AnomalyCode] = isStuck ? [.stuck] : isPartial == true ? [.lost, .partial] : [.lost]
-    let channels = gaps.channels(above: gap.work, record: gap.record)
+    let codes: [AnomalyCode] = evidence.isStuck(gap) ? [.stuck] : isPartial == true ? [.lost, .partial] : [.lost]
+    let channels = evidence.channels(of: gap)
     func accepts(_ code: AnomalyCode, in handler: HandlerID) -> Bool {
       let anomaly = Anomaly(code, about: .effect(name), in: handler)
       return catalogue.tolerance(of: anomaly, after: channels, under: conditions) { _ in true } != nil
@@ -245,19 +246,25 @@ final class Excuses {
 
   /// The position of the entry that accepts the anomaly.
   func tolerance(of anomaly: Anomaly) -> Int? {
+    guard !graph.expectations.tolerate.isEmpty else { return nil }
+    let causes = ToleratedCauses(of: anomaly, excuses: self, evidence: evidence, rows: rows)
+    return (tolerance(naming: anomaly) ?? causes.tolerance).flatMap(graph.expectations.tolerate.firstIndex)
+  }
+
+  /// The entry for its subject or its work.
+  private func tolerance(naming anomaly: Anomaly) -> Expectations.Tolerance? {
     // The search for its channels takes as long as the chain of messages before it.
     let isGroup = if case .group = anomaly.subject { true } else { false }
     guard graph.expectations.tolerate.contains(where: { isGroup || $0.covers(anomaly.code) }) else { return nil }
     let gap = gaps[anomaly.root].first { $0.handler == anomaly.handler }
     let work = anomaly.unit.flatMap(evidence.ledger.position)
     let channels = gaps.channels(above: work ?? gap?.work, record: work == nil ? gap?.record : nil)
-    let tolerance = catalogue.tolerance(of: anomaly, after: channels, under: conditions) { name in
+    return catalogue.tolerance(of: anomaly, after: channels, under: conditions) { name in
       if case .group(let position) = anomaly.subject {
         return !evidence.isSuperseded(name, in: graph.expectations.allOrNone[position], under: anomaly.root)
       }
       let own = gaps[anomaly.root].filter { $0.effects.contains(name) }
       return own.isEmpty ? !evidence.exists(name, under: anomaly.root) : own.contains { $0.state != .skipped }
     }
-    return tolerance.flatMap(graph.expectations.tolerate.firstIndex)
   }
 }

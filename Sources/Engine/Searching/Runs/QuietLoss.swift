@@ -45,7 +45,9 @@ enum QuietLoss {
 
   private static func covers(_ subjects: [NameID?], _ request: RequestOutcome, in graph: Graph) -> Bool {
     if !request.missing.isEmpty, request.missing.allSatisfy({ subjects.contains($0) }) { return true }
-    let places = request.holder.map { [graph[graph[$0].node].name] + graph[$0].channels.map { graph[$0].name } } ?? []
-    return subjects.contains { subject in subject.map { places.contains(graph[$0]) } ?? true }
+    let places = request.holder.map { holder in
+      [graph[graph[holder].node].name, graph.title(of: holder)] + graph[holder].channels.map { graph[$0].name }
+    }
+    return subjects.contains { subject in subject.map { places?.contains(graph[$0]) == true } ?? true }
   }
 }

@@ -19,7 +19,8 @@ extension SearchSummary {
 
   /// - Parameter areSymmetric: true where representatives stand for the other parts, whose places are then left out.
   func ways(of things: [SearchTally.Thing], in tally: SearchTally, areSymmetric: Bool) -> [FoundRun<WayWitness>] {
-    guard options.notesWays else { return [] }
+    // The tolerances that a command offers are tried on them too.
+    guard options.notesWays || options.isFinal else { return [] }
     return tally.ways(of: things, in: graph).flatMap { found -> [FoundRun<WayWitness>] in
       let finding = found.finding
       let run = finding.run(in: graph)

@@ -6,6 +6,7 @@ import Primitives
 import ProgressGraph
 import Properties
 public import Results
+import Searching
 import Synchronization
 import Text
 
@@ -160,17 +161,19 @@ extension WhatIfDraft {
       guard !reason.isEmpty else { return .refused("a risk needs a reason") }
       let work = Atomic(0)
       let pace: @Sendable () -> Pace = { work.add(1, ordering: .relaxed).newValue > Self.mostTrialWork ? .stop : .goOn }
+      func narrowTolerance(of problem: Problem) -> ToleranceOffer? {
+        problem.violation.flatMap { confirmedTolerance(of: $0, pace: pace) }
+      }
       var offers: [ToleranceOffer] = []
       var parts: [Problem] = []
       for problem in problems {
-        guard let offer = problem.violation.flatMap({ narrowTolerance(of: $0, pace: pace) }) else {
+        guard let offer = narrowTolerance(of: problem) else {
           parts += [problem] + problem.merged
           continue
         }
         offers.append(offer)
         for other in problem.otherFailures {
-          let offer = other.violation.flatMap { narrowTolerance(of: $0, pace: pace) }
-          if let offer { offers.append(offer) } else { parts.append(other) }
+          if let offer = narrowTolerance(of: other) { offers.append(offer) } else { parts.append(other) }
         }
       }
       let everyday = parts.flatMap(risks).map { ToleranceOffer(anomaly: $0.code, subject: $0.subject, under: []) }
@@ -193,18 +196,29 @@ extension WhatIfDraft {
     return .question(question)
   }
 
-  /// The user waits for the trials of one answer. They are counted in runs, and a long run counts as several.
+  /// The user waits for the searches of one answer. They are counted in runs, and a long run counts as several.
   private static let mostTrialWork = 5_000
 
-  /// Nil if everyday faults show the failure too. A trial that is cut short leaves the entry narrow, which hides less.
-  private func narrowTolerance(of violation: ViolationReport, pace: @escaping @Sendable () -> Pace) -> ToleranceOffer? {
-    if let offer = violation.offer { return offer }
-    guard let offer = violation.narrowestTolerance(in: draft.loaded, RunOptions(), pace: { .goOn }) else { return nil }
-    let trial = ToleranceTrial([(violation, offer)], in: draft.loaded, CheckOptions(), mostRuns: .max, pace: pace)
-    let remains = trial.remains(of: violation)
+  /// A report tells its reader to check again after adding an offer. This edit does that for them, since `under` makes
+  /// the search try more faults. Nil if everyday faults then show the failure. A search that is cut short leaves the
+  /// entry narrow, which hides less.
+  private func confirmedTolerance(of violation: ViolationReport, pace: @escaping @Sendable () -> Pace)
+    -> ToleranceOffer?
+  {
+    var trial = ToleranceTrial(draft.graph, RunOptions()) { .goOn }
+    guard let offer = violation.offer ?? trial.narrowest(accepting: [violation]),
+      let edited = draft.loading([.append(.path(["expect"]), "tolerate", offer.entry(because: "trial"))])
+    else { return nil }
+    var options = CheckOptions()
+    options.isTraced = false
+    options.omittedScenarios = Set(draft.graph.scenarios.map(\.name))
+    let found = Lab.check(edited, options) { _ in pace() }.search?.violations ?? []
+    let remains = found.filter { $0.isSameAnomaly(as: violation) && !$0.breaksRidesOut }
     guard !remains.isEmpty else { return offer }
-    let wider = violation.covering(remains)
-    return wider.conditions == violation.conditions ? nil : narrowTolerance(of: wider, pace: pace)
+    var wider = violation
+    wider.offer = nil
+    wider.conditions = remains.map(\.conditions).reduce(violation.conditions, FaultCondition.union)
+    return wider.conditions == violation.conditions ? nil : confirmedTolerance(of: wider, pace: pace)
   }
 
   /// The anomalies of a problem, each with one name that `tolerate` takes.

@@ -124,9 +124,9 @@ let layers: [[Module]] = [
     cold(
       "Engine/Checking",
       """
-      ClusterModel CouplingAnalysis CouplingRuns DesignDiff DesignRules Documents Exploration GraphFile GraphNodes
-      Infrastructure LabEngine LabWorld MachineContract Primitives ProgressGraph Properties Results Searching Simulation
-      Text Tracing
+      ClusterModel CouplingAnalysis CouplingRuns DesignDiff DesignRules Documents Explaining Exploration GraphFile
+      GraphNodes Infrastructure LabEngine LabWorld MachineContract Primitives ProgressGraph Properties Results Searching
+      Simulation Text Tracing
       """)
   ],
   [

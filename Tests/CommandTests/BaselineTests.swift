@@ -51,19 +51,20 @@ import Testing
     #expect(try run(["check", "shop.yaml", "--write-baseline", "known.json"], in: folder).status == 0)
     try folder.write("shop.yaml", design.replacing("on_error: fail", with: "on_error: ignore"))
     let check = try run(["check", "shop.yaml", "--baseline", "known.json"], in: folder)
-    #expect(check.status == 1 && check.output.contains("`billing` went on after a failure"), "\(check.output)")
+    #expect(
+      check.status == 1 && check.output.contains("no `charge` if `billing` gives up on `bank`"), "\(check.output)")
   }
 
-  /// Lines move, and one effect gets another name: what was wrong with it is gone, and what is wrong now is new.
+  /// Lines move, and one effect takes the name of a node, which is no rename: its problems are gone and new.
   @Test func onlyWhatIsNewFailsAndWhatIsGoneIsAFinding() throws {
     let folder = try folder()
-    try folder.write("naive.yaml", "# moved\n\n" + Designs.naive.replacing("effect: charge", with: "effect: bill"))
+    try folder.write("naive.yaml", "# moved\n\n" + Designs.naive.replacing("effect: charge", with: "effect: stock"))
     let run = try run(["check", "naive.yaml", "--baseline", "known.json", "--format", "json"], in: folder)
     let report = try JSONReport(run.output)
     #expect(run.status == 1)
     #expect(rules(report, known: false) == ["HW202", "HW906", "HW906"])
     let new = (report.search()?["violations"] as? [[String: Any]] ?? []).filter { $0["known"] == nil }
-    #expect(new.map { $0["subject"] as? String } == ["bill"])
+    #expect(new.map { $0["subject"] as? String } == ["stock"])
     for format in Sweep.table(Self.formats) {
       let page = try self.run(["check", "naive.yaml", "--baseline", "known.json", "--format", format], in: folder)
       // JUnit has cases for what fails; a warning does not.

@@ -71,7 +71,7 @@ import Testing
   @Test func theTextPointsAtTheTrueStepAndSaysHowToSeeItAgain() throws {
     let folder = try folder("naive.yaml", Designs.naive)
     let run = try Program.run(["check", "naive.yaml", "--logs", "ideal", "-v"], in: folder.url)
-    #expect(run.output.contains("  --> naive.yaml:11:15\n"))
+    #expect(run.output.contains("  --> naive.yaml:11:15, with one short fault\n"))
     let again = try #require(
       run.output.firstMatch(of: /= again: headway run naive\.yaml --fault '([^']+)' --logs ideal\n/))
     let repeated = try Program.run(

@@ -32,7 +32,7 @@ import Testing
     let check = try check("shop-with-a-late-cancel", [])
     let runs = try #require(check.output.firstMatch(of: /and (\d+) runs/).flatMap { Int($0.1) })
     #expect(check.status == 1 && runs < 25_000 && check.output.hasSuffix("stopped early\n"))
-    #expect(check.output.contains("`order=cancelled` and `charge`") && check.output.contains("= fix:"))
+    #expect(check.output.contains("`order` is `cancelled` while `charge` happens") && check.output.contains("= fix:"))
   }
 
   @Test(.enabled(if: Sweep.isComplete))

@@ -12,14 +12,32 @@ import Testing
     return try Program.run(["diff", "old.yaml", "new.yaml"] + options, in: folder.url).output
   }
 
-  @Test func itStartsWithWhatNowHoldsAndBreaks() throws {
-    #expect(try diff(Designs.twice, Self.keyed).hasPrefix("old.yaml -> new.yaml\n\nnow holds     once order\n"))
-    #expect(try diff(Self.keyed, Designs.twice).contains("\nnow breaks    once order\n"))
+  @Test func itStartsWithWhatBecameOfTheFailures() throws {
+    let fixed = try diff(Designs.twice, Self.keyed)
+    #expect(fixed.hasPrefix("old.yaml -> new.yaml\n\ngone  ") && fixed.contains("\nnow holds     once order\n"))
+    #expect(fixed.contains("\n1 gone, none worse; 0 breaking, "))
+    let broken = try diff(Self.keyed, Designs.twice)
+    #expect(broken.contains("\nworse  ") && broken.contains("\nnow breaks    once order\n"))
+  }
+
+  @Test func programsGetEachFailureWithItsWays() throws {
+    let report = try JSONReport(diff(Designs.twice, Self.keyed, "--format", "json")).root
+    let failure = try #require((report["failures"] as? [[String: Any]])?.first)
+    #expect(failure["change"] as? String == "gone" && failure["subject"] as? String == "order")
+    #expect((failure["was"] as? String)?.hasPrefix("after a ") == true && failure["now"] is NSNull)
+  }
+
+  @Test func aRenameIsNoChange() throws {
+    let renamed = Designs.twice.replacing("shop", with: "store")
+    #expect(try diff(Designs.twice, renamed).contains(/\nrenamed +shop \S+ store\n\nNothing else has changed/))
+    let report = try JSONReport(diff(Designs.twice, renamed, "--format", "json")).root
+    #expect(report["renamed"] as? [[String: String]] == [["kind": "node", "old": "shop", "new": "store"]])
+    #expect((report["changes"] as? [Any])?.isEmpty == true && (report["failures"] as? [Any])?.isEmpty == true)
   }
 
   @Test func anUnfinishedCheckClaimsNothing() throws {
     let output = try diff(Designs.twice, Self.keyed, "--budget", "1")
-    #expect(output.contains("did not finish") && !output.contains("hold"))
+    #expect(output.contains("did not finish") && !output.contains("hold") && output.contains("none worse so far"))
   }
 
   @Test func aCallThatBecomesASendIsOneEntry() throws {

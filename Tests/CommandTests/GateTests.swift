@@ -125,7 +125,7 @@ import Testing
       """
     try edit(design, to: design.replacing("managed: true, ", with: ""))
     let check = try run(Self.gate + ["--format", format])
-    #expect(check.status == 1 && check.output.contains("only `charge` took effect"), "\(check.output)")
+    #expect(check.status == 1 && check.output.contains("`charge` happens without `parcel`"), "\(check.output)")
   }
 
   @Test func `a new way fails, with a run that the old design survives`() throws {
@@ -172,6 +172,39 @@ import Testing
     #expect(diff.status == status && diff.output.contains("a run shows it") == (status == 1), "\(diff.output)")
   }
 
+  @Test func `an improvement is a note, until the baseline has it`() throws {
+    try edit(Self.alwaysDoubled, to: Self.mail)
+    let check = try run(Self.gate + ["--format", "json"])
+    #expect(check.status == 0 && check.output.contains("(was: always; now: only after a crash)"), "\(check.output)")
+    try edit(Self.mail, to: Self.mail)
+    #expect(try !run(Self.gate + ["--format", "json"]).output.contains("HW912"))
+  }
+
+  @Test func `a rename stays known in a check, its shards and lint, unless the baseline lacks the parts`() throws {
+    try edit(
+      Self.mail,
+      to: Self.mail.replacing("mailer", with: "sender").replacing("mail", with: "note").replacing(
+        "orders", with: "sales"))
+    let strict = ["--fail-on", "warning", "--format", "json"]
+    for number in 1...2 { _ = try run(Self.gate + ["--shard", "\(number)/2", "--output", "\(number).json"]) }
+    let lint = ["lint"] + Self.gate.dropFirst() + strict
+    for arguments in [Self.gate + strict, lint, ["merge", "1.json", "2.json", "--format", "json"]] {
+      let check = try run(arguments)
+      #expect(check.status == 0 && check.output.contains("`mailer` to `sender`"), "\(check.output)")
+    }
+    try folder.write("known.json", folder.text("known.json").replacing("\"parts\"", with: "\"ignored\""))
+    #expect(try run(Self.gate).status == 1)
+  }
+
+  @Test func `a rename hides no crash that has lost its recovery`() throws {
+    let renamed = Self.webhook.replacing(/\bpay\b/, with: "payment").replacing("web", with: "site")
+    try edit(Self.webhook, to: renamed)
+    #expect(try run(Self.gate).status == 0)
+    try folder.write("design.yaml", renamed.replacing("from: [known], to: paid", with: "from: [paid], to: paid"))
+    let check = try run(Self.gate + ["--format", "json"])
+    #expect(check.status == 1 && check.output.contains("at `site` that follows `payment=known`"), "\(check.output)")
+  }
+
   @Test func `a damaged cause is refused at its place`() throws {
     try edit(Self.mail, to: Self.mail)
     try folder.write("known.json", folder.text("known.json").replacing("\"crash\"", with: "\"crush\""))
@@ -198,7 +231,7 @@ import Testing
     try edit(Self.oneCause, to: Self.twoCauses)
     let entries = try run(["check", "design.yaml", "--format", "concise"]).output.split(separator: "\n")
     try #require(entries.count == 2)
-    #expect(entries[0].contains("the work ends at `studio`") && entries[1].contains("was not accepted"))
+    #expect(entries[0].contains("`studio` gives up on `encoder`") && entries[1].contains("`web` gives up on `studio`"))
     #expect(try run(["check", "before.yaml", "--format", "concise"]).output.split(separator: "\n").count == 1)
   }
 
@@ -219,6 +252,6 @@ import Testing
       """)
     let output = try run(["check", "design.yaml", "--logs", "ideal"]).output
     #expect(output.contains("error[STATE]") && !output.contains("error[PARTIAL]"), "\(output)")
-    #expect(output.contains("PARTIAL of `payment`, by the same fault"))
+    #expect(output.contains("= also: `charge` happens without `order`"))
   }
 }

@@ -54,14 +54,14 @@ import Testing
   @Test(
     arguments: Sweep.table(
       [
-        ("--format=text", "(line ", "FAIL  2 errors in"), ("-v", "error[", "FAIL  2 errors in"),
+        ("--format=text", "error[", "FAIL  2 errors in"), ("-v", "error[", "FAIL  2 errors in"),
         ("--format=junit", "<failure ", "failures=\"2\""), ("--format=github", "::error ", ", 2 errors\n"),
         ("--format=markdown", "**error ", " | 2 |\n"), ("--format=sarif", "\"ruleId\"", "\"codeFlows\""),
       ], small: 2))
   func `every format lists and counts the same two problems`(option: String, entry: String, total: String) throws {
     let page = try run("check", Self.shop, option).output
     #expect(page.ranges(of: entry).count == 2 && page.contains(total), "\(page)")
-    #expect(page.contains(/\(with\s+one\s+short\s+fault\)/))
+    #expect(page.contains(/with\s+one\s+short\s+fault/))
   }
 
   @Test func `fix has the problems of check`() throws {

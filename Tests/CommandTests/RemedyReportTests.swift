@@ -70,7 +70,7 @@ import Testing
         teller: {do: [{write: account, to: open}, {effect: payout}]}
       expect: {at_most_once: [payout]}
       """)
-    #expect(report.contains(/error\[DUP\][^=]*payout by account_id/), "\(report)")
+    #expect(report.contains("`payout` happens twice for one `account_id`"), "\(report)")
   }
 
   @Test func `a partition key that is an idempotency key is an assumption`() throws {

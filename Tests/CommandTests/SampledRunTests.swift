@@ -42,7 +42,7 @@ import Testing
     try folder.write(
       "a.yaml", Self.race.replacing("from: [open], to: dropped", with: "from: [open, settled], to: dropped"))
     let result = try run("check a.yaml --baseline known.json")
-    #expect(result.status == 1 && result.output.contains("(with no fault)"), "\(result.output)")
+    #expect(result.status == 1 && result.output.contains(", with no fault"), "\(result.output)")
   }
 
   @Test func aToleratedRaceCoversOnlyRequestsThatOverlap() throws {

@@ -32,7 +32,7 @@ import Testing
     let check = try run(["check", "shop.yaml"])
     #expect(
       check.status == 1
-        && check.output.contains("= fix:  at shop/order: idempotency key (`key: order_id` on step `order`"))
+        && check.output.contains("= fix:  idempotency key (`key: order_id` on step `order`"))
     let look = try #require(check.output.firstMatch(of: /= look: headway lab shop\.yaml --fault '([^']+)'\n/))
     let shown = try run(["run", "shop.yaml", "--fault", String(look.1)])
     #expect(shown.status == 1 && shown.output.contains("`order` happened twice"))

@@ -188,7 +188,7 @@ import Testing
 
   @Test func `the tolerance that a report offers makes it pass`() throws {
     let report = try run("check", Self.jobs("max_deliveries: 4")).output
-    let offer = try #require(report.firstMatch(of: /only with a long outage(?s:.*)= or: +([^\n]+)/), "\(report)")
+    let offer = try #require(report.firstMatch(of: /or: +(tolerate: \[.*\])/), "\(report)")
     #expect(try run("check", Self.jobs("max_deliveries: 4", expect: String(offer.1))).status == 0)
   }
 

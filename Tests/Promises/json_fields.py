@@ -16,6 +16,8 @@ WORDS |= {"told", "check", "question", "counts", "stoppedBy", "roundsLeft", "aft
 # Keys that hold such a word in one place, and a number or free text in another.
 IS_WORD = {
     "json report $.graphs[].problems[].cause": True,
+    "json report $.graphs[].entries[].cause": True,
+    "json report $.graphs[].entries[].blame": True,
     "json report $.graphs[].excused[].kind": True,
     "json edge $.kind": True,
     "json edge $.columns[].kind": True,
@@ -202,7 +204,8 @@ def ways(program):
     program.run("check mail.yaml uuid.yaml --logs ideal --write-baseline ways.json")
     yield from written(program, "baseline", "ways.json")
     program.write("always.yaml", (program.folder / "mail.yaml").read_text(encoding="utf-8").replace("when: paid, ", ""))
-    yield from printed(program, "diff", "diff mail.yaml always.yaml")
+    program.write("sender.yaml", (program.folder / "mail.yaml").read_text(encoding="utf-8").replace("mailer", "sender"))
+    yield from printed(program, "diff", "diff mail.yaml always.yaml", "diff mail.yaml sender.yaml")
     (program.folder / "always.yaml").replace(program.folder / "mail.yaml")
     yield from printed(program, "report", "check mail.yaml --logs ideal --baseline ways.json")
 

@@ -5,21 +5,25 @@ public import ProgressGraph
 
 /// What changed between two versions of a design: in what it does, and in what is demanded of it.
 ///
-/// Parts are the same where their names are, wherever they stand in the file.
+/// Parts are the same where their names are, or `Renames` pairs them, wherever they stand in the file.
 public struct DesignDiff: Sendable {
   /// Breaking ones first; of equal weight in the order in which they were looked for.
   public private(set) var changes: [DesignChange] = []
 
+  /// With the names of the new version.
   let old: Graph
+  /// The old version with its own names, by which journals know their steps.
+  let stored: Graph
+  let renames: Renames
   let new: Graph
   let oldIndex: GraphIndex
   let newIndex: GraphIndex
   /// Who of the new version waits for which event.
   let listeners: [Ear]
 
-  public init(from old: Graph, to new: Graph) {
-    self.old = old
-    self.new = new
+  public init(from stored: Graph, to new: Graph, renames: Renames = .none) {
+    (self.stored, self.new, self.renames) = (stored, new, renames)
+    old = stored.renamed(by: renames, like: new)
     (oldIndex, newIndex) = (GraphIndex(old), GraphIndex(new))
     listeners = Self.ears(of: newIndex)
     var found = nodeChanges() + eventChanges() + channelChanges() + effectChanges() + couplingChanges()

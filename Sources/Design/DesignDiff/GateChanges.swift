@@ -211,7 +211,8 @@ extension DesignDiff {
 
   /// The same load and the same faults, in whatever order the files have them.
   private func isSameTrial(_ before: Scenario, _ after: Scenario) -> Bool {
-    let faults = [before, after].map { Dictionary(grouping: $0.faults, by: \.entries).mapValues(\.count) }
+    let entries = [before.faults.map(\.entries), after.faults.map { $0.entries.mapValues(renames.oldSpelling) }]
+    let faults = entries.map { Dictionary(grouping: $0, by: \.self).mapValues(\.count) }
     return faults[0] == faults[1] && (before.load.count, before.load.every) == (after.load.count, after.load.every)
       && before.load.shape == after.load.shape
       && Set(before.load.same.map { old[$0] }) == Set(after.load.same.map { new[$0] })

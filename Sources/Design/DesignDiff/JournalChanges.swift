@@ -6,7 +6,7 @@ import ProgressGraph
 /// Durable nodes whose runs would not find their way after the update.
 ///
 /// A journal tells which steps are done by their order, and decisions by their names. So steps may only be added behind
-/// the last one, and branches and unrecorded steps anywhere.
+/// the last one, and branches and unrecorded steps anywhere. A step whose object is renamed is another step to it.
 extension DesignDiff {
   func replayChange(of handler: HandlerID, to same: HandlerID) -> DesignChange? {
     let (one, other) = (old[handler].node, new[same].node)
@@ -14,7 +14,9 @@ extension DesignDiff {
       let fork = fork(old[handler].steps, new[same].steps, in: nil)
     else { return nil }
     let change = "changes its steps \(fork.isAdded ? "by adding one" : "at `\(old[fork.old].label)`")"
-    let trial = oldIndex.deploy(changing: fork.old).map { "; try it on the old version with the fault `\($0)`" }
+    let trial = GraphIndex(stored).deploy(changing: fork.old).map {
+      "; try it on the old version with the fault `\($0)`"
+    }
     let remark: Remark =
       old[one].isPinned
       ? .safe(change, because: "runs in progress are pinned to the old steps")
@@ -51,9 +53,9 @@ extension DesignDiff {
   }
 
   private func canReplay(_ step: StepID, as other: StepID) -> Bool {
-    let signals = old.signalNames(at: step)
+    let signals = stored.signalNames(at: step)
     guard signals.isEmpty else { return signals.allSatisfy(new.signalNames(at: other).contains) }
-    return old.phrase(of: step) == new.phrase(of: other) && old[step].verb.isActivity == new[other].verb.isActivity
+    return stored.phrase(of: step) == new.phrase(of: other) && old[step].verb.isActivity == new[other].verb.isActivity
   }
 }
 

@@ -59,7 +59,12 @@ public struct CausalChain: Equatable, Sendable {
 
   public static let mostLinks = 7
 
-  public init(to anomaly: AnomalyReport, in whole: [TraceEvent]) {
+  /// A shorter chain: its number of links, and the events that it has to show.
+  package typealias Outline = (limit: Int, isBlamed: (TraceEvent) -> Bool)
+
+  public init(to anomaly: AnomalyReport, in whole: [TraceEvent]) { self.init(to: anomaly, in: whole, as: nil) }
+
+  package init(to anomaly: AnomalyReport, in whole: [TraceEvent], as outline: Outline?) {
     // An anomaly of the first rest owes nothing to the recovery.
     trace = anomaly.account?.recovery == nil ? Array(whole.prefix { !$0.isOne(of: .recoveryBegan) }) : whole
     guard anomaly.code != .overload else {
@@ -75,7 +80,20 @@ public struct CausalChain: Equatable, Sendable {
     let causes = DecidingEvents(of: anomaly, events, hasFault: !faults.isEmpty, in: CausalGraph(trace)).links
     // The link of a poison stands for all its failures.
     let hasPoison = faults.contains { trace[$0.position].detail == .failure(.poisoned) }
-    keep(faults + causes.filter { !hasPoison || $0.role != .event || trace[$0.position].detail != .failure(.poisoned) })
+    let links = causes.filter { !hasPoison || $0.role != .event || trace[$0.position].detail != .failure(.poisoned) }
+    guard let (limit, isBlamed) = outline else {
+      keep(faults + links)
+      return
+    }
+    let blamed = trace.indices.filter { isBlamed(trace[$0]) }.grouped { trace[$0].verb }.map { alike in
+      Link(position: alike.first { trace[$0].root == root } ?? alike[0])
+    }
+    // An early acknowledgement matters only where it is blamed.
+    let others = links.filter { link in
+      !trace[link.position].isOne(of: .acknowledged) && !blamed.contains { $0.position == link.position }
+    }
+    // Without a fault, the usual path is long, and only its end tells anything.
+    keep(faults + blamed + (faults.isEmpty ? others.sorted { $0.position > $1.position } : others), atMost: limit)
   }
 
   /// The open calls from a place down to the work that they wait for, and the faults that hold that up.
@@ -125,8 +143,8 @@ public struct CausalChain: Equatable, Sendable {
     keep(faults + [failure ?? delivery, retry].compactMap { $0.map { Link(position: $0) } })
   }
 
-  private mutating func keep(_ all: [Link]) {
-    let kept = all.indices.sorted { (all[$0].rank, $0) < (all[$1].rank, $1) }.prefix(Self.mostLinks)
+  private mutating func keep(_ all: [Link], atMost limit: Int = Self.mostLinks) {
+    let kept = all.indices.sorted { (all[$0].rank, $0) < (all[$1].rank, $1) }.prefix(limit)
     links = kept.sorted { (all[$0].position, $0) < (all[$1].position, $1) }.map { all[$0] }
   }
 

@@ -187,7 +187,7 @@ struct DecidingEvents {
     guard let unfinished, anomaly.code != .orphan else { return false }
     if event.isOne(of: .discarded, .expired, .passedOver, .timerMissed, .joinedRun, .serverStoredStart) { return true }
     if event.isOne(of: .skippedRecord, .skippedUnprocessed, .abandoned) { return true }
-    if event.isOne(of: .sentUnconfirmed) { return graph.isNeverStored(position) }
+    if event.isOne(of: .sentUnconfirmed) { return trace.isNeverStored(position) }
     if event.isOne(of: .called) {
       return event.links.isEarly && graph.receiver(of: event).map(unfinished.ids.contains) != false
     }

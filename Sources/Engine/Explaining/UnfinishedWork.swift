@@ -103,13 +103,14 @@ struct UnfinishedWork {
     let event = trace[position]
     if event.isOne(of: .gaveUp) { return graph.next(after: position)?.isOne(of: .retrying, .blockFailed) != true }
     if event.isOne(of: .called) { return event.links.isEarly && graph.receiver(of: event) == nil }
-    if event.isOne(of: .sentUnconfirmed) { return graph.isNeverStored(position) }
+    if event.isOne(of: .sentUnconfirmed) { return trace.isNeverStored(position) }
     return event.isOne(of: .failed, .branchFailed, .stopped, .suspended, .timedOut, .writeRefused, .skipped, .caught)
   }
 }
 
-extension CausalGraph {
-  func isNeverStored(_ send: Int) -> Bool {
-    !trace[send...].contains { $0.site == trace[send].site && $0.isEffect && $0.links.work == trace[send].links.work }
+extension [TraceEvent] {
+  /// True if the message of this `sentUnconfirmed` event never reaches its channel.
+  package func isNeverStored(_ send: Int) -> Bool {
+    !self[send...].contains { $0.site == self[send].site && $0.isEffect && $0.links.work == self[send].links.work }
   }
 }

@@ -22,7 +22,7 @@ public enum Cause: String, CaseIterable, Comparable, Codable, Sendable {
 
   public static func < (left: Cause, right: Cause) -> Bool { left.rank < right.rank }
 
-  var rank: Int {
+  package var rank: Int {
     switch self {
     case .noFault: 0
     case .race: 1

@@ -30,7 +30,7 @@ public struct Problem: Sendable {
   /// The file of its design.
   public let design: String
   /// `HW201`, `DUP`, `OUTCOME`.
-  public let code: String
+  public package(set) var code: String
   public var subject: String
   /// What else identifies it when lines move: the effects of a finding, the outcome of a scenario.
   public internal(set) var marks: [String] = []
@@ -41,6 +41,8 @@ public struct Problem: Sendable {
   @Boxed public internal(set) var witness: (index: Int, violation: ViolationReport)? = nil
   /// Set for HW115. Its run is of an edited design, and so is no `witness`.
   @Boxed public internal(set) var harmfulDefault: HarmfulDefault? = nil
+  /// Of a rule's finding in a check: the blame that a run would get if the rule is right.
+  package internal(set) var predictedBlame: Blame.ID?
   /// The violations and the scenarios that report the same mistake, and so are not listed themselves.
   public internal(set) var merged: [Problem] = []
   /// An edit that makes its design pass. Set by `Report.problems`, like the next three.
@@ -81,6 +83,21 @@ public struct Problem: Sendable {
   /// The further violations that the run of `violation` shows.
   public var consequences: [ViolationReport] {
     Array(merged.compactMap(\.violation).dropFirst(diagnostic == nil ? 0 : 1))
+  }
+
+  /// That of its own run.
+  public var blame: Blame? { violation?.blame }
+
+  /// A finding and its run as two problems, for a run that lacks the rule's cause. It may have no run of its own.
+  package var parted: (finding: Problem, run: Problem?) {
+    var finding = self
+    finding.witness = nil
+    finding.merged = []
+    guard var run = merged.first else { return (finding, nil) }
+    finding.severity = diagnostic?.severity ?? severity
+    run.merged = Array(merged.dropFirst())
+    run.fix = fix
+    return (finding, run)
   }
 
   /// The name of the coupling budget that it exceeds.

@@ -16,6 +16,9 @@ extension GraphReport {
   public var unmergedProblems: [Problem] {
     var all = diagnostics.enumerated().map { problem(.file($1), $0, $1, subject: $1.message) }
     all += findings.enumerated().map { problem(.finding($1, evidence(ofFinding: $0)), $0, $1, subject: $1.subject) }
+    for (index, blame) in zip(findings.indices, predictedBlames ?? []) {
+      all[diagnostics.count + index].predictedBlame = blame
+    }
     for harm in harmfulDefaults ?? [] { all[diagnostics.count + harm.finding].harmfulDefault = harm }
     all += scenarios.enumerated().filter { !$1.passed || !$1.violated.isEmpty }.map(problem)
     all += (search?.violations ?? []).enumerated().filter { $1.isEvidence != true }.map(problem)
@@ -95,7 +98,7 @@ extension ViolationReport {
   }
 
   /// True if it is about work that was not done, as opposed to done twice or wrongly.
-  fileprivate var isMissingWork: Bool {
+  package var isMissingWork: Bool {
     !breaksRidesOut && ([.lost, .stuck, .partial, .saga].contains(code) || account?.reason == .consequenceMissing)
   }
 

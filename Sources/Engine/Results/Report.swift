@@ -115,6 +115,8 @@ public struct GraphReport: Equatable, Codable, Sendable {
   public var diagnostics: [Diagnostic] = []
   /// Of design rules, in the order of the file.
   public var findings: [Diagnostic] = []
+  /// For each of the first `findings`, the blame that its rule predicts, if any. Set by `addBlames`.
+  package var predictedBlames: [Blame.ID?]?
   /// Where a rule's pattern matches, but the design is sound. Never printed. Optional, because stored parts lack it.
   public var exemptFindings: [Diagnostic]?
   /// In the order of the file. A run has exactly one.
@@ -150,6 +152,8 @@ public struct GraphReport: Equatable, Codable, Sendable {
   public var isStrict: Bool?
   /// Identifies the design for a baseline; nil if none is in use.
   public var digest: String?
+  /// `DesignParts.facts`, by which a baseline recognises renamed parts; nil if none is in use.
+  public var parts: [[String]]?
   /// A change after which the check passes; nil where nobody has looked for one, or none was found soon.
   public var fix: FilePatch?
   /// At most one, on the heap to keep this value small. Optional, because stored parts of a check do not have it.

@@ -254,6 +254,14 @@ public struct ViolationReport: Equatable, Codable, Sendable {
   public var trace: [TraceEvent] = []
   /// The step of the file that the violation points at.
   public var span: SourceSpan?
+  /// At most one, on the heap to keep this value small.
+  private var blames: [Blame]?
+
+  /// Nil until `GraphReport.addBlames` has replayed it, and if it is declared or known.
+  public var blame: Blame? {
+    get { blames?.first }
+    set { blames = newValue.map { [$0] } }
+  }
 
   public init(code: AnomalyCode, subject: String, faults: [NamedFault], steps: Int, isDeclared: Bool) {
     self.code = code

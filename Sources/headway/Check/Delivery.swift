@@ -16,7 +16,7 @@ struct Delivery {
       case .json: true
       case .text: !ofFailure || detail == .full
       case .markdown: !ofFailure
-      case .sarif, .junit, .github, .concise: false
+      case .sarif, .junit, .github, .gitlab, .concise: false
       }
     }
   }
@@ -65,6 +65,7 @@ struct Delivery {
     case .sarif: try deliver(ReportSARIF.bytes(of: report, omittingSuppressed: omitsSuppressed))
     case .junit: try deliver(ReportJUnit.bytes(of: report))
     case .github: try deliver(ReportGitHub.bytes(of: report))
+    case .gitlab: try deliver(ReportGitLab.bytes(of: report))
     case .markdown: try deliver(ReportMarkdown.bytes(of: report))
     case .concise:
       let folders = FileNames.omittedFolders(of: inputs)

@@ -5,15 +5,16 @@ import Reporting
 import Results
 
 extension GraphReport {
-  /// Traces the failing runs that the report prints.
+  /// Blames the failing runs, and traces those that the report prints.
   mutating func addTraces(
     for form: Delivery.Form, of loaded: LoadedGraph, _ options: RunOptions, pace: @escaping () -> Pace
   ) {
+    addBlames(of: loaded, options, pace: pace)
     // The violations of sections are traced when they are confirmed on the whole design.
     guard search?.sections == nil, var tracer = FailureTracer(loaded, options) else { return }
     switch (form.format, form.detail) {
     case (.text, .verdict): return
-    case (.json, _), (.concise, _):
+    case (.json, _), (.concise, _), (.gitlab, _):
       // These print no trace. But a failure that has become worse shows another run, whose damage can differ.
       let worse = (search?.violations ?? []).enumerated().filter { $1.worsening != nil }.map(\.offset)
       tracer.trace(violations: worse, scenarios: [], in: &self, pace: pace)
@@ -33,7 +34,7 @@ extension GraphReport {
   ) {
     let rest: AdviceBudget
     switch (delivery.format, delivery.detail) {
-    case (.json, .short), (.json, .verdict), (.concise, _), (.text, .verdict): return
+    case (.json, .short), (.json, .verdict), (.concise, _), (.gitlab, _), (.text, .verdict): return
     case (.text, .short):
       rest = Lab.advise(onCheck: &self, of: loaded, options.run, only: printedRuns(withAdvice: true), pace: pace)
     case (.text, .full), (.json, .full), (.sarif, _), (.junit, _), (.github, _), (.markdown, _):

@@ -64,7 +64,7 @@ struct LintCommand: ParsableCommand {
         let loaded = GraphInput.load(bytes, file: file, from: path)
         var graph = Lab.lint(loaded, options)
         if !loaded.isImported { graph.untriedDefaults = loaded.untriedDefaults }
-        if baseline.isInUse { graph.digest = loaded.digest(options) }
+        if baseline.isInUse { loaded.identify(in: &graph, options) }
         report.graphs.append(graph)
       }
     }

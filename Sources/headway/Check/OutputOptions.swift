@@ -4,7 +4,7 @@ import Reporting
 /// How a report is printed and where it goes.
 struct OutputOptions: ParsableArguments {
   enum Format: String, CaseIterable {
-    case text, json, sarif, junit, github, markdown, concise
+    case text, json, sarif, junit, github, gitlab, markdown, concise
   }
 
   @Flag(
@@ -17,7 +17,7 @@ struct OutputOptions: ParsableArguments {
 
   @Option(
     help: ArgumentHelp(
-      "The output format. (default: text)", valueName: "text|json|sarif|junit|github|markdown|concise"),
+      "The output format. (default: text)", valueName: "text|json|sarif|junit|github|gitlab|markdown|concise"),
     transform: Self.parse)
   var format: Format = .text
 

@@ -17,8 +17,9 @@ struct DiffCommand: ParsableCommand {
         headway diff checkout.yaml checkout-next.yaml
         git show main:checkout.yaml >before.yaml && headway diff before.yaml checkout.yaml --fail-on risky
 
-      Exit code 1: a change is at least as severe as --fail-on. Both versions are checked, and a failure \
-      that is new or worse counts as breaking. A shorter outage limit does not; `rides_out` makes `check` hold one.
+      Exit code 1: a change is at least as severe as --fail-on. Both versions are checked, and each \
+      failure that changes is gone, better, different (risky) or worse (breaking). A rename is no change.
+      A shorter outage limit is not breaking; `rides_out` makes `check` hold one.
       Weaker expectations (`expect`, `workflow`, `budgets`, `allow`, `scenarios`) count as risky.
       """)
 
@@ -63,9 +64,7 @@ struct DiffCommand: ParsableCommand {
     }
     line.erase()
     if let old = checks[0], let new = checks[1] {
-      report.addFailures(from: old, to: new) { witness, failure in
-        witness.shows(failure, in: before, RunOptions(), pace: limits[0].paceOfTraces) == true
-      }
+      report.addFailures(from: (before, old), to: (after, new), RunOptions(), pace: limits[0].paceOfTraces)
     }
     switch output.format {
     case .text:

@@ -71,7 +71,7 @@ struct ReplayCommand: ParsableCommand {
       let lastLine = text.dropLast().lastIndex(of: UInt8(ascii: "\n")).map { $0 + 1 } ?? 0
       try delivery.deliver(output.verdictOnly && report.difference == nil ? Array(text[lastLine...]) : text)
     case .json: try delivery.deliver(report.json())
-    case .sarif, .junit, .github, .markdown, .concise:
+    case .sarif, .junit, .github, .gitlab, .markdown, .concise:
       throw CommandFailure(message: "a run of `headway log` supports only the formats `text` and `json`", status: 64)
     }
     if report.difference != nil, !verdict.exitZero { throw CommandFailure.verdict(1) }

@@ -27,9 +27,7 @@ import Tracing
     var before = Lab.check(old, options)
     before.search?.violations = []
     var report = try #require(Lab.diff(from: old, to: new))
-    report.addFailures(from: before, to: Lab.check(new, options)) { witness, failure in
-      witness.shows(failure, in: old, options.run) { .goOn } == true
-    }
+    report.addFailures(from: (old, before), to: (new, Lab.check(new, options)), options.run) { .goOn }
     #expect(report.changes.contains { $0.change.change.contains("has a new DUP") } == isNew, "\(report.changes)")
   }
 }

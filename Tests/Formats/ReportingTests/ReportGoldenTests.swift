@@ -126,7 +126,7 @@ import Tracing
     #expect(
       try keys(graph) == [
         "file", "name", "verdict", "weakened", "checks", "diagnostics", "findings", "scenarios", "search",
-        "expectations", "sometimes", "budgets", "problems", "excused",
+        "expectations", "sometimes", "budgets", "problems", "entries", "excused",
       ])
     #expect(
       try keys(first("diagnostics", of: graph)) == [

@@ -76,9 +76,8 @@ import Testing
     for problem in problems {
       let code = try #require((problem["rule"] ?? problem["code"])?.text)
       let line = try #require(problem["line"]?.text)
-      let isNamed = entries.contains {
-        $0.contains("[\(code)]") && ($0.contains("(line \(line))") || $0.contains("a.yaml:\(line):"))
-      }
+      let places = ["(line \(line))", "a.yaml:\(line):", "] \(line): "]
+      let isNamed = entries.contains { $0.contains("[\(code)]") && places.contains(where: $0.contains) }
       #expect(isNamed, "\(code) in line \(line)")
     }
     for violation in list("violations", of: graph["search"]) {

@@ -22,6 +22,10 @@ public struct DiffReport: Equatable, Sendable {
   public var new: String
   /// Breaking ones first.
   public var changes: [Change]
+  /// These are no changes.
+  public var renames = Renames.none
+  /// What became of the failures, in the order of their kinds. Those with a run are among `changes` too.
+  public var failures: [FailureChange] = []
   /// False if the check of a version did not finish, so that a failure may have become worse unnoticed.
   public var isComplete = true
 
@@ -36,13 +40,16 @@ extension Lab {
   /// Compares two versions; nil where one of them cannot be read.
   public static func diff(from old: LoadedGraph, to new: LoadedGraph) -> DiffReport? {
     guard let before = old.decoded.graph, let after = new.decoded.graph else { return nil }
-    let changes = DesignDiff(from: before, to: after).changes.map { change in
+    let renames = Renames(from: DesignParts(before), to: DesignParts(after))
+    let changes = DesignDiff(from: before, to: after, renames: renames).changes.map { change in
       let file = change.isInOld ? old : new
       let span = file.decoded.sources.span(of: change.place)
       return DiffReport.Change(
         change: change, file: file.decoded.source.origin(ofLine: span.line).file,
         span: SourceSpan(span, in: file.decoded.source))
     }
-    return DiffReport(old: old.file, new: new.file, changes: changes)
+    var report = DiffReport(old: old.file, new: new.file, changes: changes)
+    report.renames = renames
+    return report
   }
 }

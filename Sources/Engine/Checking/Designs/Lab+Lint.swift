@@ -10,6 +10,8 @@ extension Lab {
   public static let staleBaselineCode = "HW906"
   /// The code of the note about a difference from a baseline that is due to another release.
   public static let otherReleaseCode = "HW911"
+  /// The code of the note about a rename or an improvement that a baseline does not have yet.
+  public static let outdatedBaselineCode = "HW912"
 
   /// What the design rules say about a graph. Nothing runs.
   public static func lint(_ loaded: LoadedGraph, _ options: RuleOptions) -> GraphReport {

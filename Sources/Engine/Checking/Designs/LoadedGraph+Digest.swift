@@ -1,16 +1,24 @@
+import DesignDiff
 public import DesignRules
 import Documents
 import GraphFile
 public import LabEngine
 import Primitives
 import ProgressGraph
+public import Results
 
 extension LoadedGraph {
+  /// Gives a report what a baseline recognises this design and its parts by.
+  public func identify(in report: inout GraphReport, _ rules: RuleOptions) {
+    report.digest = digest(rules)
+    report.parts = graph.map { DesignParts($0).facts }
+  }
+
   /// A hash that stays the same until the design changes, or one of its waivers expires. Baselines store it.
   ///
   /// It leaves out the layout, comments, order of keys, `name` and `summary` of a graph file. Infrastructure files
   /// count with their whole text, because their findings also come from settings that the model lacks.
-  public func digest(_ rules: RuleOptions) -> String {
+  private func digest(_ rules: RuleOptions) -> String {
     var fingerprinter = Fingerprinter()
     if decoded.platform == nil {
       decoded.sources.root.without("name", "summary").feedContent(into: &fingerprinter)

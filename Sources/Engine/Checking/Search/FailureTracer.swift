@@ -9,7 +9,7 @@ import Tracing
 
 /// Repeats the failing runs of a check to record their traces. The check itself records none, as few are printed.
 package struct FailureTracer {
-  /// Whether an endless redelivery is traced for a few rounds only, which is enough for a `Story`.
+  /// Whether only a `Story` is wanted: that of the shrunk run, with a few rounds of an endless redelivery.
   package var isBrief = false
   private let loaded: LoadedGraph
   private let deployment: Deployment
@@ -64,7 +64,7 @@ package struct FailureTracer {
       violation.trace = places.located(Lab.trace(of: path, in: deployment, load: load))
       return violation
     }
-    guard let plan = Lab.plan(of: found, in: loaded) else { return found }
+    guard let plan = Lab.plan(of: isBrief ? found.shrunk : found, in: loaded) else { return found }
     // The report of a duplicate says how often the effect was applied.
     let run = Lab.execute(
       deployment, plan, RunOptions(seed: found.seed ?? options.seed, logs: options.logs), recording: true,
@@ -72,10 +72,7 @@ package struct FailureTracer {
     guard let judgement = run.judgement else { return found }
     violation.trace = places.located(run.trace)
     // The violation may describe the run before it was shrunk, and has the expectations of all runs that show it.
-    let shown = SearchTally.findings(in: judgement).first { finding in
-      finding.code == found.code && (finding.anomaly == nil) == found.isCleanFailure
-        && finding.breaksRidesOut == found.breaksRidesOut && finding.subject(in: graph) == found.subject
-    }
+    let shown = SearchTally.findings(in: judgement).first { $0.isReported(as: found, in: graph) }
     guard let shown, found.isEvidence != true else { return violation }
     violation.describe(shown, in: graph)
     let broken = shown.expectations.map { $0.name(in: graph) }

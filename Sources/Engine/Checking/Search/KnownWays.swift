@@ -2,11 +2,21 @@ import LabEngine
 import Primitives
 public import Results
 
-/// The ways in which a failure arose in an earlier check. Baselines and `diff` ask it whether the failure is now worse.
+/// How a failure has become better.
+public struct Improvement: Equatable, Sendable {
+  /// The mildest way that is gone.
+  public let was: FailureWay
+  /// The mildest way that is left; nil if no single fault or race leads to the failure now.
+  public let now: FailureWay?
+  /// True if the failure needs more than before, and false if a way that is as mild is left.
+  public let isRarer: Bool
+}
+
+/// The ways in which a failure arose in one check. Baselines and `diff` compare another check with it.
 public struct KnownWays: Equatable, Codable, Sendable {
   /// Mildest first.
   public let ways: [FailureWay]
-  /// The last round that the earlier check finished. What a later round finds may have been there before.
+  /// The last round that its check finished. What a later round finds may have been there too.
   public let lastRound: SearchRound
   /// Where a crash did not cause the failure, in the nodes where another one did.
   public let safeWindows: [CrashWindow]
@@ -33,25 +43,60 @@ public struct KnownWays: Equatable, Codable, Sendable {
 
   /// The mildest way of a violation that is new or needs less than before, with its run; nil if there is none.
   public func worsening(of violation: ViolationReport) -> (change: Worsening, witness: WayWitness)? {
-    let new = violation.ways.first { $0.round <= lastRound && isNew($0) }
-    guard let new else { return nil }
-    let now = new.way
-    let mildest = ways.first { $0.variant == now.variant } ?? ways.first
-    guard now.window == nil else { return (Worsening(was: mildest, now: now, isMilder: false), new) }
-    let harsher =
-      ways.first { ($0.kind, $0.variant, $0.places) == (now.kind, now.variant, now.places) }
-      ?? mildest.flatMap { now.cause < $0.cause || now.kind == .always && $0.kind == .noFault ? $0 : nil }
-    return (Worsening(was: harsher ?? mildest, now: now, isMilder: harsher != nil || ways.isEmpty), new)
+    worsenings(of: violation).first
   }
 
-  /// A step that was added or renamed has a window that was never safe.
-  private func isNew(_ found: WayWitness) -> Bool {
+  /// All such ways, mildest first.
+  func worsenings(of violation: ViolationReport) -> [(change: Worsening, witness: WayWitness)] {
+    lacking(among: violation.ways).map { (worsening(to: $0.way), $0) }
+  }
+
+  /// How these ways are better than those of an earlier check, which come mildest first; nil if they are not.
+  func improvement(since earlier: [WayWitness]) -> Improvement? {
+    let lost = lacking(among: earlier).map(\.way)
+    guard let mildest = earlier.first?.way, ways.first?.isMilder(than: mildest) != true else { return nil }
+    if lost.first == mildest, ways.first.map(mildest.isMilder) != false {
+      return Improvement(was: mildest, now: ways.first, isRarer: true)
+    }
+    // Such a way comes and goes by accident.
+    return lost.first { $0.kind != .anyFault }.map { Improvement(was: $0, now: ways.first, isRarer: false) }
+  }
+
+  /// The same for the ways of a baseline. They have no runs, so this check must have searched as far as that one.
+  package func improvement(since earlier: KnownWays) -> Improvement? {
+    let anyLoad = ways.filter { !$0.needsFault }.flatMap(\.places)
+    return improvement(
+      since: earlier.ways.map {
+        WayWitness($0, load: $0.needsFault ? anyLoad : $0.places, run: RunSpecification(faults: []), steps: 0)
+      })
+  }
+
+  /// Those ways of another check that this one has tried, and does not have.
+  func lacking(among others: [WayWitness]) -> [WayWitness] { others.filter { hasTried($0) && isNew($0) } }
+
+  func hasTried(_ found: WayWitness) -> Bool { found.round <= lastRound }
+
+  private func worsening(to now: FailureWay) -> Worsening {
+    let mildest = ways.first { $0.variant == now.variant } ?? ways.first
+    guard now.window == nil else { return Worsening(was: mildest, now: now, isMilder: false) }
+    let harsher =
+      ways.first { ($0.kind, $0.variant, $0.places) == (now.kind, now.variant, now.places) }
+      ?? mildest.flatMap { now.isMilder(than: $0) ? $0 : nil }
+    return Worsening(was: harsher ?? mildest, now: now, isMilder: harsher != nil || ways.isEmpty)
+  }
+
+  /// A step that was added has a window that was never safe.
+  func isNew(_ found: WayWitness) -> Bool {
     found.way.window.map(safeWindows.contains) ?? !ways.contains { $0.covers(found) }
   }
 }
 
 extension FailureWay {
   static let branchPrefix = "branch "
+
+  fileprivate func isMilder(than other: FailureWay) -> Bool {
+    cause < other.cause || kind == .always && other.kind == .noFault
+  }
 
   /// True if a team that accepts this way has accepted the other one too.
   func covers(_ found: WayWitness) -> Bool {

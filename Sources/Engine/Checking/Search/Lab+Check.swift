@@ -27,7 +27,8 @@ public struct CheckOptions: Equatable, Sendable {
   public var mostActions = 50_000_000
   public var depth = SearchDepth.full
   /// Whether a search that would pass goes on with more races after a fault, and with the random round. It is set for
-  /// the verdict that a command reports, and not for its many trials of edits, tolerances and defaults.
+  /// the verdict that a command reports, and not for its many trials of edits and defaults. Its violations then have
+  /// `ways`, on which tolerances are tried.
   public var isFinal = false
   /// As `SearchOptions.optionalRuns`; nil for its default.
   package var optionalRuns: Int?
@@ -73,7 +74,7 @@ public struct CheckOptions: Equatable, Sendable {
     search.isExhaustive = isExhaustive
     search.depth = depth
     search.deepensRaces = isFinal
-    search.mayAcceptFailures = notesWays
+    search.mayAcceptFailures = mayAcceptFailures
     search.optionalRuns = optionalRuns ?? search.optionalRuns
     search.stateLimit = stateLimit
     search.mostActions = mostActions
@@ -131,7 +132,7 @@ extension Lab {
     if share.hasRest {
       var tested: Set<String> = []
       report.weakened = deployment.weakenedLogs
-      if options.notesWays { report.digest = loaded.digest(options.rules ?? RuleOptions()) }
+      if options.notesWays { loaded.identify(in: &report, options.rules ?? RuleOptions()) }
       if let rules = options.rules { applyRules(to: loaded, rules, &report) }
       judgeBudgets(of: loaded, options.rules ?? RuleOptions(), into: &report)
       onFindings?.beforeSearch(report)

@@ -2,6 +2,7 @@ import GraphNodes
 public import LabEngine
 import Primitives
 import ProgressGraph
+import Properties
 public import Results
 import Searching
 
@@ -20,16 +21,27 @@ public struct RandomWitness: Equatable, Codable, Sendable {
     self.run = run
   }
 
-  /// Nil for the violations of other searches.
-  public init?(_ violation: ViolationReport) {
-    guard violation.isRandom == true else { return nil }
-    self.init(faults: violation.faults.texts, run: RunSpecification(violation))
+  /// Any run, to repeat it on another version.
+  init(_ whole: RunSpecification) {
+    self.init(faults: whole.faults.texts, run: whole)
     run.faults = []
     run.savedRun = nil
   }
 
+  /// Nil for the violations of other searches.
+  public init?(_ violation: ViolationReport) {
+    guard violation.isRandom == true else { return nil }
+    self.init(RunSpecification(violation))
+  }
+
   /// Whether the run has this failure in a design. Nil if its faults do not fit that, or it was stopped.
   public func shows(_ failure: FailureID, in loaded: LoadedGraph, _ options: RunOptions, pace: () -> Pace) -> Bool? {
+    guard let (judgement, graph) = replay(in: loaded, options, pace: pace) else { return nil }
+    return SearchTally.findings(in: judgement).contains { FailureID($0.code, $0.subject(in: graph)) == failure }
+  }
+
+  /// The verdict of the run in a design, with the deployed graph that it refers to. Nil like `shows`.
+  func replay(in loaded: LoadedGraph, _ options: RunOptions, pace: () -> Pace) -> (Judgement, Graph)? {
     guard let graph = loaded.graph else { return nil }
     let deployment = Deployment(graph, logs: options.logs.deployed)
     let (read, mistakes) = Lab.read(faults: faults, in: deployment.graph, as: "faults")
@@ -37,9 +49,6 @@ public struct RandomWitness: Equatable, Codable, Sendable {
     var execution = Execution(
       deployment, load: run.load(in: graph), faults: read, choices: run.choices, seed: run.seed ?? options.seed)
     execution.finish(pace: pace)
-    guard execution.isComplete else { return nil }
-    return SearchTally.findings(in: execution.judgement).contains {
-      FailureID($0.code, $0.subject(in: deployment.graph)) == failure
-    }
+    return execution.isComplete ? (execution.judgement, deployment.graph) : nil
   }
 }

@@ -63,7 +63,7 @@ extension Lab {
     let scenarios = report.scenarios.enumerated().filter {
       !$1.passed && !$1.isKnown && only?.scenarios.contains($0) != false
     }
-    let entries = report.problems.filter { problem in
+    let entries = report.problems.entries.flatMap(\.problems).filter { problem in
       guard let (position, found) = problem.witness, problem.violation != nil else { return false }
       // For a template, a rule's hint names the property to change, and only the key against a repeat needs a run.
       let hasHint = report.isOnPlatform == true && problem.diagnostic?.hint != nil && found.code != .dup

@@ -62,7 +62,7 @@ extension Graph {
 }
 
 extension TraceEvent {
-  fileprivate var isDecision: Bool {
+  package var isDecision: Bool {
     [.chose, .leftLoop, .willBeAnswered, .willBeIgnored, .willBeAnsweredLate].contains(verb)
   }
 }

@@ -44,6 +44,11 @@ package struct JSONWriter {
     _ key: String, _ elements: [Element], _ body: (inout JSONWriter, Element) -> Void
   ) {
     self.key(key)
+    list(elements, body)
+  }
+
+  /// The same as a whole document.
+  package mutating func list<Element>(_ elements: [Element], _ body: (inout JSONWriter, Element) -> Void) {
     lines(elements) { writer, element in writer.object { body(&$0, element) } }
   }
 

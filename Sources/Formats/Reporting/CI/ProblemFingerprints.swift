@@ -10,9 +10,10 @@ import Results
 struct ProblemFingerprints {
   private var seen: [UInt64: Int] = [:]
 
-  mutating func next(of problem: Problem) -> String {
+  /// - Parameter spell: gives the names that the problem had in an earlier version of its design.
+  mutating func next(of problem: Problem, spell: (String) -> String = { $0 }) -> String {
     var fingerprinter = Fingerprinter()
-    for part in [problem.identifyingCode, problem.file, problem.subject] + problem.marks {
+    for part in [problem.identifyingCode, problem.file, spell(problem.subject)] + problem.marks.map(spell) {
       fingerprinter.feed(name: part)
     }
     let value = fingerprinter.value

@@ -1,30 +1,21 @@
+import Checking
 public import Results
 
-/// A report for editors: `file:line:column: severity: message [CODE]` for each open problem and unfinished search.
+/// A report for editors: `file:line:column: severity: message [CODE]` for each open entry and unfinished search,
+/// and a note at each further place of an entry.
 public enum ReportConcise {
   /// - Parameter path: gives the path that opens a file of a design, from the names that the report has for both.
   public static func bytes(of report: Report, path: (_ file: String, _ design: String) -> String) -> [UInt8] {
-    var lines = report.problems.filter(\.isOpen).ranked.map { problem in
-      let parts = [problem.heading] + (problem.harmfulDefault == nil ? [] : problem.helpLines)
-      let message = parts.joined(separator: "; ")
-      return line(path(problem.file, problem.design), problem.span, problem.severity, message, code: problem.code)
+    var lines = report.problems.entries.filter(\.lead.isOpen).ranked.flatMap { entry in
+      let lead = entry.lead
+      let parts = [entry.heading] + (lead.harmfulDefault == nil ? [] : lead.helpLines)
+      let file = path(lead.file, lead.design)
+      return [line(file, lead.span, lead.severity, parts.joined(separator: "; "), code: lead.code)]
+        + entry.otherPlaces.map {
+          line(file, $0.span, .note, entry.words(on: $0.problem), code: $0.problem.diagnostic?.code ?? lead.code)
+        }
     }
-    // An empty list would look like a pass.
-    let code = VerdictWord.incomplete.rawValue
-    let open = report.graphs.filter(\.isOpen)
-    for graph in open {
-      let reason = graph.spans?.blockingWords ?? graph.search?.gap ?? "the check was cut short"
-      let severity: Severity = graph.search?.rounds.stop == .failure ? .note : .error
-      lines.append(line(path(graph.file, graph.file), nil, severity, reason, code: code))
-    }
-    for graph in report.graphs {
-      guard let bound = graph.search?.boundWords else { continue }
-      lines.append(line(path(graph.file, graph.file), nil, .note, "checked \(bound)", code: "DEPTH"))
-    }
-    if open.isEmpty, !report.isComplete {
-      let file = report.graphs.last?.file ?? "."
-      lines.append(line(path(file, file), nil, .error, "stopped before the end", code: code))
-    }
+    lines += report.shortfalls.map { line(path($0.file, $0.file), nil, $0.severity, $0.words, code: $0.code) }
     return Array(lines.joined().utf8)
   }
 
@@ -34,5 +25,22 @@ public enum ReportConcise {
   {
     let place = "\(file):\(span?.line ?? 1):\(span?.column ?? 1)"
     return printable("\(place): \(severity.rawValue): \(message) [\(code)]", .unicode) + "\n"
+  }
+}
+
+extension Report {
+  /// What a check has left undone, for the formats in which an empty list would look like a pass.
+  var shortfalls: [(file: String, severity: Severity, words: String, code: String)] {
+    let code = VerdictWord.incomplete.rawValue
+    var all: [(file: String, severity: Severity, words: String, code: String)] = graphs.filter(\.isOpen).map { graph in
+      let reason = graph.spans?.blockingWords ?? graph.search?.gap ?? "the check was cut short"
+      return (graph.file, graph.search?.rounds.stop == .failure ? .note : .error, reason, code)
+    }
+    let isStopped = all.isEmpty && !isComplete
+    for graph in graphs {
+      if let bound = graph.search?.boundWords { all.append((graph.file, .note, "checked \(bound)", "DEPTH")) }
+    }
+    if isStopped { all.append((graphs.last?.file ?? ".", .error, "stopped before the end", code)) }
+    return all
   }
 }

@@ -1,3 +1,4 @@
+import Checking
 public import Results
 import Text
 
@@ -13,13 +14,15 @@ public enum ReportGitHub {
     var lines: [String] = []
     var counts: [String] = []
     let all = report.problems
-    let open = all.filter { $0.isOpen && !$0.isFolded }.ranked
+    let open = all.entries.filter { $0.lead.isOpen && !$0.lead.isFolded }.ranked
     // Guesses must not use up the room of what was not read.
-    let ranked = (0...2).flatMap { rank in open.filter { ($0.isBlindSpot ? 0 : $0.isMinorNote ? 2 : 1) == rank } }
+    let ranked = (0...2).flatMap { rank in
+      open.filter { ($0.lead.isBlindSpot ? 0 : $0.lead.isMinorNote ? 2 : 1) == rank }
+    }
     for severity in [Severity.error, .warning, .note] {
       // The last two lines are notices as well.
       let limit = severity == .note ? limit - 2 : limit
-      let problems = (severity == .note ? ranked : open).filter { $0.severity == severity }
+      let problems = (severity == .note ? ranked : open).filter { $0.lead.severity == severity }
       lines += problems.prefix(limit).map(annotation)
       guard !problems.isEmpty else { continue }
       let left = problems.count - limit
@@ -44,7 +47,9 @@ public enum ReportGitHub {
     return Array((lines.joined(separator: "\n") + "\n").utf8)
   }
 
-  private static func annotation(of problem: Problem) -> String {
+  private static func annotation(of entry: ReportEntry) -> String {
+    let problem = entry.lead
+    let words = [([entry.heading] + entry.placeWords).joined(separator: "; ")] + problem.helpLines
     var properties = ["file=\(property(problem.file))"]
     if let span = problem.span {
       properties.append("line=\(span.line)")
@@ -56,7 +61,7 @@ public enum ReportGitHub {
     }
     properties.append("title=\(property(problem.code))")
     let command = problem.severity == .note ? "notice" : problem.severity.rawValue
-    return "::\(command) \(properties.joined(separator: ","))::\(escaped(problem.headingAndHelp))"
+    return "::\(command) \(properties.joined(separator: ","))::\(escaped(words.joined(separator: "\n")))"
   }
 
   /// A line break would end the workflow command and let text from the file inject another. Other control characters

@@ -26,7 +26,8 @@ public enum ReportMarkdown {
     lines += list("Not read", of: all.filter { $0.topic == .unread })
     lines += list("Not deployed yet", of: all.filter { $0.topic == .undeployed })
     let listed = Dictionary(
-      grouping: all.filter { $0.isOpen && !$0.isBlindSpot && !$0.isMinorNote && !$0.isFolded }, by: \.design)
+      grouping: all.filter { $0.isOpen && !$0.isBlindSpot && !$0.isMinorNote && !$0.isFolded }.entries,
+      by: \.lead.design)
     for (graph, label) in zip(report.graphs, report.graphs.labels()) {
       let problems = listed[graph.file] ?? []
       let measured = graph.scenarios.filter {
@@ -97,7 +98,7 @@ public enum ReportMarkdown {
     return markdownRow([
       markdownCode(graph.file), verdict == .pass ? verdict.rawValue : "**\(verdict.rawValue)**",
       "\(passed) of \(graph.scenarios.count)", runs,
-      "\(graph.problems.count { $0.isOpen && $0.severity != .note })",
+      "\(graph.problems.entries.count { $0.lead.isOpen && $0.lead.severity != .note })",
     ])
   }
 
@@ -108,10 +109,15 @@ public enum ReportMarkdown {
     return ["", ([opening] + summary.sentences.map(markdownSentence)).joined(separator: " ")] + summary.markdownLines
   }
 
-  private static func section(on problem: Problem) -> [String] {
-    var lines = ["", "**\(problem.severity.rawValue) \(problem.code)**: \(markdownSentence(problem.heading))", ""]
-    lines.append("at \(markdownCode(problem.place))" + (problem.help.map { "; help: \(markdownSentence($0))" } ?? ""))
+  private static func section(on entry: ReportEntry) -> [String] {
+    let problem = entry.lead
+    let places = ([markdownCode(problem.place)] + entry.placeWords.map(markdownSentence)).joined(separator: "; ")
+    var lines = ["", "**\(problem.severity.rawValue) \(problem.code)**: \(markdownSentence(entry.heading))", ""]
+    lines.append("at \(places)" + (problem.help.map { "; help: \(markdownSentence($0))" } ?? ""))
     if let command = problem.trialCommand { lines += ["", "Again: \(markdownCode(command))"] }
+    for finding in entry.problems.compactMap(\.diagnostic) where problem.blame != nil {
+      lines += ["", "Rule \(finding.code): \(markdownSentence(finding.message))"]
+    }
     for run in problem.merged { lines += ["", "Seen: \(markdownSentence(run.message))"] }
     if let cause = problem.violation?.raceWords { lines += ["", "Cause: \(markdown(cause))"] }
     if let race = problem.race { lines += RaceTable(race).markdownLines }

@@ -1,3 +1,4 @@
+import Checking
 import Documents
 import LabEngine
 import Primitives
@@ -5,7 +6,7 @@ public import Results
 import Text
 import Tracing
 
-/// A report as SARIF 2.1.0, for code scanning: each problem a result, the run that shows it as a code flow with a
+/// A report as SARIF 2.1.0, for code scanning: each entry a result, the run that shows it as a code flow with a
 /// thread for everybody who takes part.
 public enum ReportSARIF {
   /// - Parameter omittingSuppressed: leaves out what is waived, declared or known, for readers that ignore
@@ -35,6 +36,8 @@ public enum ReportSARIF {
     "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json"
   /// The most that code scanning takes for the description of a rule.
   private static let longestDescription = 1_024
+  /// Code scanning shows no more locations of a result.
+  private static let mostRelated = 99
   /// Of designs that reached a bound; the others are counted.
   private static let mostNamedOpen = 200
 
@@ -104,9 +107,15 @@ public enum ReportSARIF {
       let problem = result.problem
       writer.field("ruleId", problem.code)
       writer.field("level", problem.severity.rawValue)
-      write("message", problem.headingAndHelp, to: &writer)
+      write("message", result.entry.headingAndHelp, to: &writer)
       writer.list("locations", [problem]) { writer, problem in
         write(place: problem.span, in: problem.file, to: &writer)
+      }
+      if case let others = result.entry.otherPlaces, !others.isEmpty {
+        writer.list("relatedLocations", Array(others.prefix(mostRelated))) { writer, other in
+          write(place: other.span, in: problem.file, to: &writer)
+          write("message", result.entry.words(on: other.problem), to: &writer)
+        }
       }
       writer.object("partialFingerprints") { $0.field("headwayProblem/v1", result.fingerprint) }
       if let justification = problem.justification {

@@ -1,3 +1,4 @@
+import Checking
 import Results
 import Text
 
@@ -8,10 +9,12 @@ import Text
 /// flows are shortened first, then the least urgent results are dropped.
 struct SARIFResults {
   struct Result {
-    var problem: Problem
+    var entry: ReportEntry
     var fingerprint: String
     /// The ascending indices of the trace events that the result's SARIF code flow shows.
     var flow: [Int] = []
+
+    var problem: Problem { entry.lead }
   }
 
   struct Limits {
@@ -27,8 +30,7 @@ struct SARIFResults {
 
   init(of problems: [Problem], omittingSuppressed: Bool, within limits: Limits = Limits()) {
     // Compute fingerprints before dropping waived results, so that waiving one does not change a similar one's.
-    var fingerprints = ProblemFingerprints()
-    results = problems.map { Result(problem: $0, fingerprint: fingerprints.next(of: $0)) }
+    results = problems.fingerprintedEntries.map { Result(entry: $0.entry, fingerprint: $0.fingerprint) }
     results.removeAll(where: \.problem.isRepeat)
     if omittingSuppressed { results.removeAll { $0.problem.suppression != nil } }
     var room = limits.bytes
@@ -40,7 +42,7 @@ struct SARIFResults {
     let urgencies = results.map { ($0.problem.suppression == nil ? 1 : 0, $0.problem.severity) }
     var kept: [Int] = []
     for position in results.indices.sorted(by: { urgencies[$0] > urgencies[$1] }) where kept.count < limit {
-      let size = results[position].problem.compressedSize
+      let size = results[position].entry.compressedSize
       guard size <= room else { continue }
       room -= size
       kept.append(position)
@@ -72,10 +74,6 @@ struct SARIFResults {
 }
 
 extension Problem {
-  var headingAndHelp: String {
-    ([heading] + helpLines).joined(separator: "\n")
-  }
-
   var helpLines: [String] { [help.map { "help: \($0)" }, trialCommand.map { "again: \($0)" }].compactMap(\.self) }
 
   var justification: String? {
@@ -85,12 +83,16 @@ extension Problem {
 }
 
 /// Upper bounds on the gzipped size: text counts uncompressed, plus a fixed amount for numbers and repeated keys.
-extension Problem {
+extension ReportEntry {
   fileprivate var compressedSize: Int {
-    let edits = (fix?.hunks ?? []).reduce(0) { $0 + 32 + $1.added.joined().utf8.count }
-    return 96 + headingAndHelp.utf8.count + file.utf8.count + (justification?.utf8.count ?? 0) + edits
+    let edits = (lead.fix?.hunks ?? []).reduce(0) { $0 + 32 + $1.added.joined().utf8.count }
+    let places = otherPlaces.reduce(0) { $0 + 48 + words(on: $1.problem).utf8.count + lead.file.utf8.count }
+    return 96 + headingAndHelp.utf8.count + lead.file.utf8.count + (lead.justification?.utf8.count ?? 0) + edits
+      + places
   }
+}
 
+extension Problem {
   fileprivate func compressedSize(ofEvent position: Int) -> Int {
     48 + trace[position].actor.utf8.count + trace[position].text.utf8.count + file.utf8.count
   }

@@ -1,3 +1,4 @@
+import Checking
 import Documents
 import Primitives
 import ProgressGraph
@@ -113,6 +114,8 @@ public enum ReportJSON {
       if let advice = problem.advice { writer.object("advice") { $0.fields(of: advice) } }
       if let command = problem.trialCommand { writer.field("command", command) }
     }
+    let entries = graph.problems.entries.filter { $0.lead.isOpen && $0.lead.severity != .note }
+    writer.list("entries", entries) { write($1, to: &$0) }
     writer.list("excused", graph.excused) { writer, excused in
       writer.field("expectation", excused.excuse.expectation)
       writer.field("kind", excused.excuse.kind?.rawValue ?? "outcome")
@@ -120,6 +123,19 @@ public enum ReportJSON {
       writer.words("faults", excused.run.faults.texts)
       if report.command == .check { writer.field("command", excused.run.command("lab", on: graph.file, in: report)) }
     }
+  }
+
+  private static func write(_ entry: ReportEntry, to writer: inout JSONWriter) {
+    let lead = entry.lead
+    writer.field("code", lead.code)
+    writer.field("severity", lead.severity.rawValue)
+    writer.field("headline", lead.title)
+    writer.field("blame", entry.kind?.rawValue)
+    writer.field("cause", entry.cause?.rawValue)
+    writer.words("places", [lead.place] + entry.otherPlaces.map { "\(lead.file):\($0.span.line):\($0.span.column)" })
+    writer.field("remedy", lead.usualRemedy ?? lead.hint)
+    writer.field("shownBy", lead.witness?.index)
+    writer.numbers("problems", entry.members.map(\.position))
   }
 
   static func write(_ diagnostic: Diagnostic, to writer: inout JSONWriter) {

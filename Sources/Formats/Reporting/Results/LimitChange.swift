@@ -1,3 +1,4 @@
+import DesignDiff
 import Primitives
 import Results
 import Text
@@ -7,9 +8,10 @@ struct LimitChange {
   let old: OutageLimit
   let new: OutageLimit
 
-  static func all(from old: OutageLimits?, to new: OutageLimits?) -> [LimitChange] {
+  static func all(from old: OutageLimits?, to new: OutageLimits?, _ renames: Renames) -> [LimitChange] {
     (new?.measured ?? []).compactMap { after in
-      let before = old?.measured.first { $0.place == after.place && $0.isChannel == after.isChannel }
+      let place = renames.oldSpelling(after.place)
+      let before = old?.measured.first { $0.place == place && $0.isChannel == after.isChannel }
       guard let before, after.isBelow(before) || before.isBelow(after) else { return nil }
       return LimitChange(old: before, new: after)
     }

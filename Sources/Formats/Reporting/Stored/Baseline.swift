@@ -1,4 +1,5 @@
 import Checking
+import DesignDiff
 import DesignRules
 import GraphFile
 public import LabEngine
@@ -44,6 +45,8 @@ public struct Baseline: Equatable, Codable, Sendable {
   var engine: String?
   /// Also those without an entry. Empty in a list from before 0.7.0.
   var designs: [Design] = []
+  /// Of the designs with entries. Empty in a list from before 0.7.0.
+  var parts: [Parts] = []
   /// Nil in a list from before 0.7.0, and in one of `observe`.
   var writtenWith: Options?
   /// The options of the command that applies it; nil for `observe`.
@@ -75,8 +78,12 @@ public struct Baseline: Equatable, Codable, Sendable {
           witness: problem.violation.flatMap { RandomWitness($0) }))
     }
     for graph in report.graphs {
+      let count = entries.count
       for problem in graph.listableProblems.flatMap(\.forEachSubject) {
         list(problem, graph.finder(of: problem), graph.search)
+      }
+      if entries.count > count, let facts = graph.parts, !facts.isEmpty {
+        parts.append(Parts(file: graph.file, parts: DesignParts(facts: facts)))
       }
     }
     for problem in report.skippedProblems { list(problem, (.load, 0)) }
@@ -99,9 +106,11 @@ public struct Baseline: Equatable, Codable, Sendable {
   public func repeatRandomRuns(
     of loaded: LoadedGraph, _ options: RunOptions, in graph: inout GraphReport, pace: () -> Pace
   ) {
+    let spell = renames(in: graph).newSpelling as (String) -> String
     let passing = entries.filter { entry in
       guard entry.file == graph.file, let code = AnomalyCode(rawValue: entry.code) else { return false }
-      return entry.witness?.shows(FailureID(code, entry.subject), in: loaded, options, pace: pace) == false
+      let failure = FailureID(code, spell(entry.subject))
+      return entry.witness?.respelled(spell).shows(failure, in: loaded, options, pace: pace) == false
     }
     if !passing.isEmpty { graph.passingRandomRuns = passing.map(\.fingerprint) }
   }
@@ -122,13 +131,16 @@ public struct Baseline: Equatable, Codable, Sendable {
     var isFound = Array(repeating: false, count: entries.count)
     var fingerprints = ProblemFingerprints()
     var moved = ProblemFingerprints()
-    func entry(for problem: Problem, among files: [String] = []) -> Entry? {
+    var unchanged = ProblemFingerprints()
+    func entry(for problem: Problem, among files: [String] = [], _ renames: Renames = .none) -> Entry? {
       let listed = problem.forEachSubject.map { own in
         let former = own.formerIdentities(among: files, hasMergedLosses ? entries : []).compactMap { identity in
           var first = ProblemFingerprints()
           return positions[identity.subject == own.subject ? moved.next(of: identity) : first.next(of: identity)]
         }
-        return positions[fingerprints.next(of: own)] ?? former.first
+        // Such a problem is known by its message, which may have a new name as a plain word.
+        let asWritten = own.isAboutFile ? positions[unchanged.next(of: own)] : nil
+        return positions[fingerprints.next(of: own, spell: renames.oldSpelling)] ?? asWritten ?? former.first
       }
       guard problem.canBeKnown else { return nil }
       for case let position? in listed { isFound[position] = true }
@@ -136,11 +148,15 @@ public struct Baseline: Equatable, Codable, Sendable {
     }
     for index in report.graphs.indices {
       let files = report.graphs[index].sourceFiles
-      var dueToRelease: [Problem] = []
+      let renames = renames(in: report.graphs[index])
+      var notes = notes(on: renames)
       for problem in report.graphs[index].listableProblems {
-        dueToRelease += mark(problem, by: entry(for: problem, among: files), in: &report.graphs[index])
+        let listed = entry(for: problem, among: files, renames)
+        notes += mark(problem, by: listed, renames, in: &report.graphs[index]).map(note(onNew:))
+        guard isAll, let listed, report.graphs[index].hasLooked(for: listed, renames) else { continue }
+        notes += self.notes(onImproved: problem, since: listed, in: report.graphs[index], renames)
       }
-      if isAll { report.graphs[index].diagnostics += dueToRelease.map(note(onNew:)) }
+      if isAll { report.graphs[index].diagnostics += notes }
     }
     for problem in report.skippedProblems { report.skipped[problem.index].isKnown = entry(for: problem) != nil }
     // Of two equal entries, as a merge of two lists leaves them, the later one was found.
@@ -149,10 +165,12 @@ public struct Baseline: Equatable, Codable, Sendable {
   }
 
   /// - Returns: the problem, if it is known only because it is due to another release.
-  private func mark(_ problem: Problem, by entry: Entry?, in graph: inout GraphReport) -> [Problem] {
+  private func mark(_ problem: Problem, by entry: Entry?, _ renames: Renames, in graph: inout GraphReport) -> [Problem]
+  {
     let isUnchanged = problem.canBeKnown && hasOnlyOtherRelease(graph.finder(of: problem).part, of: graph)
     guard problem.violation == nil else {
-      return compare(violation: problem.index, with: entry, isUnchanged: isUnchanged, in: &graph) ? [problem] : []
+      return compare(violation: problem.index, with: entry, renames, isUnchanged: isUnchanged, in: &graph)
+        ? [problem] : []
     }
     let isNew = entry == nil && problem.canBeKnown && (problem.isOpen || problem.isKnown)
     let isDueToRelease = isNew && (isUnchanged || problem.diagnostic.map(predates) == true)
@@ -163,7 +181,9 @@ public struct Baseline: Equatable, Codable, Sendable {
   /// One entry stands for a violation and its variants, and accepts those of them that have not become worse.
   ///
   /// - Returns: true if one of them is known only because it is due to another release.
-  private func compare(violation position: Int, with entry: Entry?, isUnchanged: Bool, in graph: inout GraphReport)
+  private func compare(
+    violation position: Int, with entry: Entry?, _ renames: Renames, isUnchanged: Bool, in graph: inout GraphReport
+  )
     -> Bool
   {
     guard let search = graph.search else { return false }
@@ -172,11 +192,12 @@ public struct Baseline: Equatable, Codable, Sendable {
     for index in all.indices
     where index == position || all[index].isVariant && all[position].isSameFailure(as: all[index]) {
       var violation = all[index]
-      let tried = violation.isDeclared || isUnchanged ? nil : triedByItsRelease(violation, in: search)
+      let compared = renames.oldSpelling(violation)
+      let tried = violation.isDeclared || isUnchanged ? nil : triedByItsRelease(compared, in: search)
       let worse = entry.flatMap { entry in tried.flatMap { worsening(of: $0, since: entry) } }
       violation.isKnown = entry == nil ? tried == nil && !violation.isDeclared : worse == nil
-      violation.worsening = worse?.change
-      let isListed = entry.map { worsening(of: violation, since: $0) == nil } ?? false
+      violation.worsening = worse.map { renames.newSpelling($0.change) }
+      let isListed = entry.map { worsening(of: compared, since: $0) == nil } ?? false
       if violation.isKnown, !violation.isDeclared, !isListed { hasNote = true }
       // The run of a section, or of a part that stands for others, need not show this violation in the whole design.
       if let worse, search.sections == nil, violation.alike.isEmpty { violation.show(worse.witness) }
@@ -201,9 +222,10 @@ public struct Baseline: Equatable, Codable, Sendable {
   private func complain(about entries: [Entry], in report: inout Report) {
     var places: [String: Int] = [:]
     for (place, graph) in report.graphs.enumerated() { places[graph.file] = place }
+    let renamed = report.graphs.map(renames(in:))
     for entry in entries {
       if let place = places[entry.file] {
-        guard report.graphs[place].hasLooked(for: entry), entry.mayBeAbsent != true else { continue }
+        guard report.graphs[place].hasLooked(for: entry, renamed[place]), entry.mayBeAbsent != true else { continue }
         if hasOnlyOtherRelease(entry.part, of: report.graphs[place]) {
           report.graphs[place].diagnostics.append(note(onGone: entry))
           continue
@@ -300,9 +322,10 @@ extension GraphReport {
   }
 
   /// True where a problem like this one would have been found. A check that stopped early has not looked.
-  fileprivate func hasLooked(for entry: Baseline.Entry) -> Bool {
+  fileprivate func hasLooked(for entry: Baseline.Entry, _ renames: Renames) -> Bool {
     // Earlier releases reported these, and an upgrade must not make their entries stale.
-    if exemptFindings?.contains(where: { $0.code == entry.code && $0.subject == entry.subject }) == true {
+    let exempt = exemptFindings ?? []
+    if exempt.contains(where: { $0.code == entry.code && renames.oldSpelling($0.subject) == entry.subject }) {
       return false
     }
     if entry.code == DiagnosticCode.nothingExpected.rawValue { return false }

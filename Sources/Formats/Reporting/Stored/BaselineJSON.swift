@@ -1,4 +1,5 @@
 import Checking
+import DesignDiff
 public import Documents
 import Results
 
@@ -25,6 +26,12 @@ extension Baseline {
         writer.rows("digests", designs.map { [$0.file, $0.digest] })
         writer.words("rules", options.rules)
         writer.words("search", options.search)
+      }
+      if !parts.isEmpty {
+        writer.list("parts", parts) { writer, design in
+          writer.field("file", design.file)
+          writer.rows("facts", design.parts.facts)
+        }
       }
       let failures = entries.compactMap { entry in entry.ways.map { (entry: entry, known: $0) } }
       guard !failures.isEmpty else { return }
@@ -69,6 +76,7 @@ extension Baseline {
       baseline.designs = try fields.list("digests").map(design)
       baseline.writtenWith = Options(rules: try fields.strings("rules"), search: try fields.strings("search"))
     }
+    if fields.optional("parts") != nil { baseline.parts = try fields.list("parts").map(parts(_:)) }
     let engine = fields.optional("engine")?.text ?? "0.1.0"
     baseline.engine = engine
     baseline.hasMergedLosses = ["0.1.0", "0.2.0", "0.3.0"].contains(engine)
@@ -107,6 +115,15 @@ extension Baseline {
   private static func window(_ value: Item) throws(JSONError) -> CrashWindow {
     guard let words = value.elements, words.count == 2 else { throw value.expected("a list of a node and a change") }
     return CrashWindow(node: try words[0].string(), change: try words[1].string())
+  }
+
+  private static func parts(_ value: Item) throws(JSONError) -> Parts {
+    var fields = try JSONFields(value)
+    let facts = try fields.list("facts").map { fact throws(JSONError) in
+      guard let words = fact.elements, !words.isEmpty else { throw fact.expected("a list of a relation and parts") }
+      return try words.map { word throws(JSONError) in try word.string() }
+    }
+    return Parts(file: try fields.string("file"), parts: DesignParts(facts: facts))
   }
 
   private static func design(_ value: Item) throws(JSONError) -> Design {

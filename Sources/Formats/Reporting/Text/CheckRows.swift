@@ -12,8 +12,11 @@ struct CheckRows {
   let report: Report
   /// True for `-v`, which prints one design at a time.
   let isFull: Bool
-  /// False leaves the origin of implied expectations to `-v`.
-  var explainsExpectations = true
+  /// True below a long list of failures, which leaves the expectations, assumptions and most gaps to `-v`.
+  var isBrief = false
+
+  /// In characters: one line, with the count of the others.
+  private static let longestBriefGaps = 74
 
   private var checked: [GraphReport] { graphs.filter { !$0.hasNothingToCheck } }
   private var namesDesigns: Bool { !isFull && graphs[0].imported != nil && report.graphs.count > 1 }
@@ -25,8 +28,10 @@ struct CheckRows {
     }
     text.row("timeouts", parts { $0.search?.retriedCall.map { [$0.words] } ?? [] }, .warning)
     text.row("WEAKENED", parts { $0.weakened.map(\.clippedWords) }, .bad)
-    text.row("broken", parts(broken), .bad)
-    if explainsExpectations { text.row("implied", parts { $0.expectations.originWords }, .muted) }
+    if !isBrief {
+      text.row("broken", parts(broken), .bad)
+      text.row("implied", parts { $0.expectations.originWords }, .muted)
+    }
     let upgrade = problems.contains { $0.code == Lab.otherReleaseCode } ? " or due to the upgrade" : ""
     let permitted = known(\.isWaived, "under `allow` or `tolerate`") + known(\.isKnown, "in the baseline" + upgrade)
     text.row("known", parts(declared) + permitted, parts(declared).isEmpty ? .muted : .warning)
@@ -35,8 +40,8 @@ struct CheckRows {
       text.row("also seen", parts(alsoSeen), .muted)
     }
     text.row("fixed", parts { $0.regressions.filter { $0.state == .fixed }.map { "the saved run \($0.run)" } }, .good)
-    text.row("assumes", parts { $0.assumptions(failOn: report.failOn) })
-    text.row("not checked", gaps + adviceGaps, .warning)
+    if !isBrief { text.row("assumes", parts { $0.assumptions(failOn: report.failOn) }) }
+    text.row("not checked", isBrief ? briefGaps : gaps + adviceGaps, .warning)
     text.row("checked", checked.isEmpty ? [] : [extent], .muted)
     let fixable = graphs.filter { $0.fix != nil && $0.verdict(failOn: report.failOn) == .fail }.map(\.file)
     guard let first = fixable.first else { return }
@@ -98,6 +103,18 @@ struct CheckRows {
       guard alike.count > 1 else { return "\(alike[0].words) in \(alike[0].file)" }
       return "\(topic(alike[0].words)) in \(alike[0].file), and likewise in \(alike.count - 1) more"
     }
+  }
+
+  private var briefGaps: [String] {
+    let search = graphs[0].search
+    let all = (gaps + adviceGaps).map { gap in gap == search?.roundsLeftWords ? search?.earlyStopWords ?? gap : gap }
+    var length = 0
+    let fitting = all.prefix { gap in
+      length += gap.count + 2
+      return length <= Self.longestBriefGaps
+    }
+    let shown = fitting.isEmpty ? all.prefix(1) : fitting
+    return shown + (shown.count < all.count ? ["\(all.count - shown.count) more (-v)"] : [])
   }
 
   /// With `-v`, each entry says this of its own advice.

@@ -1,3 +1,4 @@
+import Checking
 import GraphFile
 import Primitives
 public import Results
@@ -8,9 +9,8 @@ struct CheckText {
   let problems: [Problem]
   let report: Report
 
-  /// With its last two lines, a failing check has at most 60 lines of entries, and an overview aims at 48.
-  private static let mostFailingLines = 57
-  private static let overviewLines = 46
+  /// With its last two lines, a failing check has at most 60 lines of entries.
+  private static let mostFailingLines = 58
   /// Any other short report of a graph file stays below 100 lines.
   private static let mostLines = 93
   /// With more entries than this, the warnings of imported designs leave out their source lines.
@@ -48,9 +48,14 @@ struct CheckText {
     writeInFull(graph.problems.filter { $0.diagnostic != nil }, in: report, to: &text)
   }
 
-  /// An entry for each open problem.
+  /// Each open problem by itself, in the order of the entries.
   static func writeInFull(_ problems: [Problem], in report: Report, to text: inout StyledText) {
-    let open = problems.filter { ($0.isOpen || $0.isBlindSpot) && $0.code != furtherMistakes }
+    let listed = problems.filter { ($0.isOpen || $0.isBlindSpot) && $0.code != furtherMistakes }
+    let open = listed.entries.flatMap(\.problems).map { problem in
+      var problem = problem
+      problem.span = problem.blame?.span ?? problem.span
+      return problem
+    }
     let isLimited = { (problem: Problem) in problem.isAboutFile && problem.diagnostic?.severity != .note }
     var limited = open.filter(isLimited)
     let left = limited.count - mostDiagnostics
@@ -66,24 +71,21 @@ struct CheckText {
   }
 
   private func writeShort(_ allRows: CheckRows, to text: inout StyledText) {
+    let folded = ProblemEntry.folding(problems, isImported: false)
     // A mistyped name may be the cause of all other entries.
-    let ordered = problems.filter(\.hasMistypedName) + problems.filter { !$0.hasMistypedName }
-    let all = ProblemEntry.folding(ordered, isImported: false)
-    let entries = all.filter { !$0.isRare } + all.filter(\.isRare)
+    let entries = folded.filter(\.lead.hasMistypedName) + folded.filter { !$0.lead.hasMistypedName }
     ProblemEntry.shareRemarks(among: entries)
     var rows = allRows
-    let hasFailingRuns = entries.contains { $0.lead.severity == .error && $0.lead.run != nil }
+    let hasFailingRuns = !EntryList.told(among: entries).isEmpty
     let room = (hasFailingRuns ? Self.mostFailingLines : Self.mostLines) - StyledText.height(of: rows.write)
-    let sizes = sizes(of: entries, within: room)
-    let isCramped = zip(entries, sizes).contains {
-      $0.lead.severity == .error && [.placesAndFix, .places].contains($1)
-    }
-    if hasFailingRuns, isCramped {
-      rows.explainsExpectations = false
-      FailureOverview(entries: entries, report: report)
-        .write(within: Self.overviewLines - StyledText.height(of: rows.write), to: &text)
-    } else {
+    let sizes = hasFailingRuns && entries.count > EntryList.mostTold ? nil : sizes(of: entries, within: room)
+    let isCramped = zip(entries, sizes ?? []).contains { $0.lead.severity == .error && $1 != .withSource }
+    if let sizes, !hasFailingRuns || !isCramped {
       write(entries, sizes, to: &text)
+    } else {
+      let list = EntryList(entries: entries, report: report)
+      rows.isBrief = !list.fits(within: room)
+      list.write(within: Self.mostFailingLines - StyledText.height(of: rows.write), to: &text)
     }
     rows.write(to: &text)
   }
@@ -91,11 +93,6 @@ struct CheckText {
   private func write(_ entries: [ProblemEntry], _ sizes: [ProblemEntry.Size], to text: inout StyledText) {
     var isSpaced = true
     for (entry, size) in zip(entries, sizes) {
-      if entry === entries.first(where: \.isRare) {
-        if !isSpaced { text.line() }
-        text.line("only with a long outage or poison", .strong)
-        isSpaced = true
-      }
       let isExcerpt = size == .withSource || size == .withoutSource
       if isExcerpt, !isSpaced { text.line() }
       entry.write(size, in: report, to: &text)
@@ -109,11 +106,9 @@ struct CheckText {
     func lines(_ index: Int, _ size: ProblemEntry.Size) -> Int {
       StyledText.height { entries[index].write(size, in: report, to: &$0) }
     }
-    // Without an everyday error, the first rare one is what the reader has to understand.
-    let lead = entries.first { $0.lead.severity == .error }
-    var sizes: [ProblemEntry.Size] = entries.map { $0.isRare && $0 !== lead ? .rare : .withSource }
+    var sizes = entries.map { _ in ProblemEntry.Size.withSource }
     var heights = entries.indices.map { lines($0, sizes[$0]) }
-    var total = heights.reduce(entries.contains(where: \.isRare) ? 2 : 0, +)
+    var total = heights.reduce(0, +)
     // A diagnostic about the file may be the cause of all the others, so it shrinks no sooner than an error.
     let isMajor = entries.map(\.lead).map { $0.severity == .error || $0.isAboutFile && $0.severity == .warning }
     let steps: [(isMajor: Bool, size: ProblemEntry.Size)] = [
@@ -123,7 +118,6 @@ struct CheckText {
       for index in entries.indices.reversed() where isMajor[index] == step.isMajor {
         // All minor entries shrink together, so that they read as one list.
         if total <= room, step.isMajor || index == isMajor.lastIndex(of: false) { return sizes }
-        if sizes[index] == .rare, step.size == .withoutSource { continue }
         let shorter = lines(index, step.size)
         total += shorter - heights[index]
         (sizes[index], heights[index]) = (step.size, shorter)
@@ -146,7 +140,9 @@ extension GraphReport {
   /// The runs whose story the short report prints. Tracing them costs further runs, and so does advice.
   public func printedRuns(withAdvice: Bool) -> (violations: [Int], scenarios: [Int]) {
     let entries = ProblemEntry.folding(problems, isImported: imported != nil)
-    let leads = entries.map(\.lead).filter { !withAdvice || $0.takesAdvice }
+    let told = EntryList.told(among: entries)
+    let isList = imported == nil && !told.isEmpty && entries.count > EntryList.mostTold
+    let leads = (isList ? told : entries).map(\.lead).filter { !withAdvice || $0.takesAdvice }
     return (leads.compactMap { $0.witness?.index }.withoutRepeats, leads.filter { $0.scenario != nil }.map(\.index))
   }
 }

@@ -7,11 +7,13 @@ import ProgressGraph
 extension DiffReport {
   /// One entry for each edit, worst first. Of the consequences, only those stay that can fail the command.
   func edits(from old: Graph, to new: Graph) -> [Change] {
-    var rest = changes.filter { $0.change.weight != .safe || !$0.change.isConsequence || $0.change.isNewViolation }
+    var rest = changes.filter { !$0.change.isShownByRun }.filter {
+      $0.change.weight != .safe || !$0.change.isConsequence || $0.change.isNewViolation
+    }
     var merged: [Change] = []
     for removal in changes where removal.change.isInOld {
       guard case .step(let step, nil) = removal.change.place, case .call(let call) = old[step].verb,
-        !removal.change.isConsequence, let target = new.node(named: old[call.target].name)
+        !removal.change.isConsequence, let target = new.node(named: renames.newSpelling(old[call.target].name))
       else { continue }
       let inputs = new[target].handlers.flatMap { new[$0].channels }
       let sends = rest.lazy.compactMap { entry in entry.change.addedMessage(in: new).map { (entry, $0) } }

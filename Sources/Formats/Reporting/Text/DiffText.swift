@@ -7,7 +7,7 @@ import ProgressGraph
 public import Results
 import Text
 
-/// The text report of `headway diff`: what now holds and breaks, then one entry for each edit.
+/// The text report of `headway diff`: what became of each failure and expectation, then one entry for each edit.
 public enum DiffText {
   /// One of the two versions of the design.
   public struct Version {
@@ -35,22 +35,53 @@ public enum DiffText {
     var text = StyledText(style: style)
     text.line("\(report.old) -> \(report.new)", .strong)
     text.line()
-    guard !report.changes.isEmpty, let before = old.graph, let after = new.graph else {
-      text.line("The design has not changed.")
+    let arrow = style.glyphs == .ascii ? "->" : "→"
+    for pair in report.renames.pairs { row("renamed", ["\(pair.old) \(arrow) \(pair.new)"], .muted, to: &text) }
+    let hasChanged = !report.changes.isEmpty || report.failures.contains { $0.kind != .notChecked }
+    guard hasChanged, let before = old.graph, let after = new.graph else {
+      if !report.renames.pairs.isEmpty { text.line() }
+      text.line(report.renames.pairs.isEmpty ? "The design has not changed." : "Nothing else has changed.")
       return text.bytes
     }
-    writeExpectations(from: old, to: new, to: &text)
-    writeLimits(from: old, to: new, to: &text)
+    for failure in report.failures { write(failure, of: report, to: &text) }
+    writeExpectations(from: old, to: new, report.renames, to: &text)
+    writeLimits(from: old, to: new, report.renames, to: &text)
     writeRules(of: report, to: &text)
     text.line()
-    let entries = isVerbose ? report.changes : report.edits(from: before, to: after)
+    let entries = isVerbose ? report.changes.filter { !$0.change.isShownByRun } : report.edits(from: before, to: after)
     for entry in entries { write(entry, isVerbose: isVerbose, to: &text) }
     if !entries.isEmpty { text.line() }
     let counts = DesignChange.Weight.allCases.map { weight in
       "\(entries.count { $0.change.weight == weight }) \(weight.rawValue)"
     }
-    text.line(enumerated(counts) + (isVerbose ? "" : "; -v lists every consequence, with reasons."))
+    if !isVerbose { text.line("-v lists every consequence, with reasons.", .muted) }
+    text.line("\(tally(of: report)); \(enumerated(counts)) edits")
     return text.bytes
+  }
+
+  /// `2 better, none worse`.
+  private static func tally(of report: DiffReport) -> String {
+    FailureChange.Kind.allCases.compactMap { kind in
+      let count = report.failures.count { $0.kind == kind }
+      guard count == 0 else { return "\(count) \(kind.label)" }
+      return kind != .worse ? nil : report.isComplete ? "none worse" : "none worse so far"
+    }.joined(separator: ", ")
+  }
+
+  private static func write(_ failure: FailureChange, of report: DiffReport, to text: inout StyledText) {
+    let ink: Ink =
+      switch failure.kind {
+      case .gone, .better: .good
+      case .different, .notChecked: .warning
+      case .worse: .bad
+      }
+    text.add(failure.kind.label, padded: indent, ink)
+    text.hanging(failure.words, indent: indent, failure.kind == .worse ? .strong : .plain)
+    guard let violation = failure.violation else { return }
+    let rating = violation.isDeclared ? "; the file declares it, so it is only risky" : ""
+    text.paragraph("a run shows it: \(clipped(violation.causeWords, to: 400))\(rating)", indent: indent)
+    let span = violation.span ?? .fileStart
+    text.line("\(span.file ?? report.new):\(span.line):\(span.column)", indent: indent, .muted)
   }
 
   private static func row(_ label: String, _ items: [String], _ ink: Ink, to text: inout StyledText) {
@@ -60,11 +91,16 @@ public enum DiffText {
     text.hanging((items.prefix(12).map { clipped($0, to: 200) } + more).joined(separator: "; "), indent: indent)
   }
 
-  private static func writeExpectations(from old: Version, to new: Version, to text: inout StyledText) {
-    let (held, broke) = (Set(old.names(\.holds)), Set(old.names(\.isBroken)))
+  private static func writeExpectations(
+    from old: Version, to new: Version, _ renames: Renames, to text: inout StyledText
+  ) {
+    let current = new.names { _ in true }
+    let byOldName = Dictionary(current.map { (renames.oldSpelling($0), $0) }) { first, _ in first }
+    func former(_ isWanted: (ExpectationReport) -> Bool) -> [String] { old.names(isWanted).map { byOldName[$0] ?? $0 } }
+    let (held, broke) = (Set(former(\.holds)), Set(former(\.isBroken)))
     let (holds, breaks) = (new.names(\.holds), new.names(\.isBroken))
     let unfinished = [old, new].compactMap(\.check).filter(\.isOpen).map(\.file)
-    let known = (old.names { $0.holds || $0.isBroken } + new.names { $0.notJudged != nil }).withoutRepeats
+    let known = (former { $0.holds || $0.isBroken } + new.names { $0.notJudged != nil }).withoutRepeats
     let untested = known.filter { !holds.contains($0) && !breaks.contains($0) }
     let scenarios = (new.check?.scenarios ?? []).filter { !$0.passed && $0.isComplete }.map { "scenario \($0.name)" }
     let rows: [(label: String, names: [String], ink: Ink)] = [
@@ -85,8 +121,8 @@ public enum DiffText {
     row("expectations", ["none is broken, \(holds.count) tested"], holds.isEmpty ? .warning : .good, to: &text)
   }
 
-  private static func writeLimits(from old: Version, to new: Version, to text: inout StyledText) {
-    let changes = LimitChange.all(from: old.limits, to: new.limits)
+  private static func writeLimits(from old: Version, to new: Version, _ renames: Renames, to text: inout StyledText) {
+    let changes = LimitChange.all(from: old.limits, to: new.limits, renames)
     row("lower limit", changes.filter(\.isShorter).map(\.words), .warning, to: &text)
     row("higher limit", changes.filter { !$0.isShorter }.map(\.words), .good, to: &text)
     let omitted = [old, new].flatMap { $0.limits?.omitted ?? [] }.withoutRepeats
@@ -143,7 +179,20 @@ public enum DiffJSON {
         writer.field("line", located.span.line)
         writer.field("column", located.span.column)
       }
-      writer.list("limits", LimitChange.all(from: old, to: new)) { writer, change in
+      writer.list("failures", report.failures) { writer, change in
+        writer.field("change", change.kind.rawValue)
+        writer.field("code", change.failure.code.rawValue)
+        writer.field("subject", change.failure.subject)
+        writer.field("message", change.words)
+        writer.field("was", change.ways.was)
+        writer.field("now", change.ways.now)
+      }
+      writer.list("renamed", report.renames.pairs) { writer, pair in
+        writer.field("kind", pair.kind.rawValue)
+        writer.field("old", pair.old)
+        writer.field("new", pair.new)
+      }
+      writer.list("limits", LimitChange.all(from: old, to: new, report.renames)) { writer, change in
         writer.field("of", change.new.place)
         writer.field("shorter", change.isShorter)
         writer.field("oldMs", change.old.ridesOutMs)

@@ -23,15 +23,25 @@ struct Excerpt {
   /// Places of the same file that are shown with it.
   var related: [Diagnostic.Related] = []
   var notes: [Note]
+  /// Follows the place.
+  var remark = ""
+  /// False for the source line alone.
+  var hasMarks = true
 
   func write(to text: inout StyledText) {
     text.heading(severity, code, message, .strong)
     let lines = [span?.line].compactMap { $0 } + related.map(\.span.line)
     let gutter = String(lines.max() ?? 1).utf8.count
     text.add("--> ", indent: gutter + 1, .accent)
-    text.line(span.map { "\($0.file ?? file):\($0.line):\($0.column)" } ?? file)
+    text.line((span.map { "\($0.file ?? file):\($0.line):\($0.column)" } ?? file) + remark)
     // A file that cannot be read has no line to show.
-    if let span, !span.text.isEmpty { writeMarks(at: span, gutter: gutter, to: &text) }
+    if let span, !span.text.isEmpty, hasMarks {
+      writeMarks(at: span, gutter: gutter, to: &text)
+    } else if let span, !span.text.isEmpty {
+      text.add("\(span.line) | ", rightAligned: gutter + 4, .accent)
+      let window = Window(span, columns: text.style.width - gutter - 4, text.style.glyphs)
+      text.line(String(window.text.drop { $0 == " " }))
+    }
     Self.write(notes, gutter: gutter, to: &text)
     text.line()
   }

@@ -14,40 +14,63 @@ final class ProblemEntry {
   /// How much of an entry is printed. Every size names every place.
   enum Size {
     case full, withSource, withoutSource, placesAndFix, places
-    /// For an entry that `isRare`: what happens, the edit, and the tolerance.
-    case rare
+    /// In an `EntryList`: a short story and the edit; then with the source line; then with the edit's remarks too.
+    case outline, outlineAndSource, outlineAndRemarks
   }
 
   let problems: [Problem]
   /// The places of an imported design span many files, and are listed by file.
   let isImported: Bool
+  /// Nil unless it is about a blame.
+  let blamed: ReportEntry?
   /// The `remarks` of the entries above it, which it does not repeat.
   private var said: [String] = []
 
   init(problems: [Problem], isImported: Bool = false) {
     self.problems = problems
     self.isImported = isImported
+    blamed = nil
+  }
+
+  init(_ entry: ReportEntry) {
+    problems = [entry.lead] + entry.problems.dropFirst()
+    isImported = false
+    blamed = entry
   }
 
   /// The problem that is shown in full.
   var lead: Problem { problems[0] }
 
-  /// True if it takes a long outage or poison, and the file has not asked to ride that out.
-  var isRare: Bool { lead.violation.map { $0.cause >= .longOutage && !$0.breaksRidesOut } ?? false }
+  var cause: Cause? { blamed?.cause ?? lead.cause }
+
+  /// Follows "with"; nil if it has no cause.
+  var causeWords: String? {
+    if lead.cause != nil { return lead.causeWords }
+    return lead.predictedBlame?.kind == .noDeadLetters ? "poison" : cause?.words(of: [])
+  }
 
   /// Lines of a trace among others; `headway run` prints all.
   private static let traceLimit = 80
   /// More would make the line too long to read.
   private static let mostTolerances = 2
+  /// In characters, so that the story fits two lines, and the edit one.
+  private static let longestOutline = 160
+  private static let longestBriefEdit = 86
 
   /// The entries of the short report. The notes of imported designs are left to `NoteRows`.
   static func folding(_ problems: [Problem], isImported: Bool) -> [ProblemEntry] {
     let listed = problems.filter { $0.isOpen && !(isImported && ($0.severity == .note || $0.isBlindSpot)) }
-    let kinds = listed.grouped {
-      [$0.code, $0.severity.rawValue, $0.causeSuffix, $0.variant, $0.violation?.worsening?.words]
-        + [isImported ? $0.diagnostic?.hint?.pattern : nil, $0.shownViolation?.account?.expiredRow?.name]
+    let kinds = Array(listed.entries.enumerated()).grouped { position, entry -> [String?] in
+      guard entry.kind == nil else { return ["\(position)"] }
+      let lead = entry.lead
+      return [lead.code, lead.severity.rawValue, lead.causeSuffix, lead.variant, lead.violation?.worsening?.words]
+        + [isImported ? lead.diagnostic?.hint?.pattern : nil, lead.shownViolation?.account?.expiredRow?.name]
     }
-    return kinds.map { ProblemEntry(problems: $0, isImported: isImported) }
+    return kinds.map { alike in
+      let first = alike[0].element
+      return first.kind == nil
+        ? ProblemEntry(problems: alike.map(\.element.lead), isImported: isImported) : .init(first)
+    }
   }
 
   func write(_ size: Size, in report: Report, to text: inout StyledText) {
@@ -57,13 +80,11 @@ final class ProblemEntry {
       writeRun(to: &text)
     case .withSource, .withoutSource:
       excerpt(hasSource: size == .withSource, shortNotes(in: report, text.style.glyphs)).write(to: &text)
-    case .rare:
-      text.heading(lead.severity, lead.code, (lead.violation?.complaint ?? lead.message) + lead.causeSuffix, .plain)
-      var notes = [Excerpt.Note(label: "at", text: places)] + comparisons
-      notes += remedies
-      notes += offer
-      notes.add("look", lead.run?.command("lab", on: lead.design, in: report), isCommand: true)
-      Excerpt.write(notes, gutter: 1, to: &text)
+    case .outline, .outlineAndSource, .outlineAndRemarks:
+      let notes = briefNotes(withRemarks: size == .outlineAndRemarks, in: report, text.style.glyphs)
+      var excerpt = excerpt(hasSource: size != .outline, notes)
+      (excerpt.hasMarks, excerpt.related) = (false, [])
+      excerpt.write(to: &text)
     case .placesAndFix, .places:
       let title = RuleBook.guide(to: lead.code)?.title ?? lead.diagnostic?.message ?? lead.message
       let words = "\(lead.isAboutFile ? lead.message : title)\(lead.causeSuffix): \(places)"
@@ -76,7 +97,10 @@ final class ProblemEntry {
     var span = lead.span
     if !hasSource || lead.diagnostic?.severity == .note { span?.text = "" }
     if case .finding(_, _?) = lead.source, span?.endColumn == 1 { span = nil }
-    let related = lead.diagnostic?.related ?? []
+    var related = lead.diagnostic?.related ?? []
+    if let finding = lead.diagnostic, finding.span.line != lead.span?.line, lead.blame != nil {
+      related.append(Diagnostic.Related(span: finding.span, message: ""))
+    }
     let isQuoted = !lead.isAboutFile && lead.span?.text.isEmpty == false
     let isBeside = { (other: Diagnostic.Related) in isQuoted && other.span.file == self.lead.span?.file }
     var remarks = related.filter { !isBeside($0) }.map {
@@ -84,14 +108,25 @@ final class ProblemEntry {
       return Excerpt.Note(label: "see", text: "\(place): \($0.message)")
     }
     remarks.add("note", codeRemark)
-    return Excerpt(
+    var excerpt = Excerpt(
       severity: lead.severity, code: lead.code, message: (lead.diagnostic?.message ?? lead.message) + lead.causeSuffix,
       file: lead.file, span: span, related: hasSource ? related.filter(isBeside) : [], notes: remarks + notes)
+    guard lead.blame != nil else { return excerpt }
+    excerpt.message = lead.title
+    excerpt.remark = ([", with \(lead.causeWords)"] + (blamed?.placeWords ?? [])).joined(separator: "; ")
+    return excerpt
   }
 
   /// How it differs from the baseline, and what else its runs show.
-  var comparisons: [Excerpt.Note] {
+  private var comparisons: [Excerpt.Note] {
     var notes: [Excerpt.Note] = []
+    if let blamed, lead.blame != nil {
+      for words in blamed.worsenings { notes.add("new", words) }
+      let alike = problems.flatMap { $0.violation?.alike ?? [] }.withoutRepeats.map(quotedName)
+      let others = blamed.otherDamages + (alike.isEmpty ? [] : ["likewise \(enumerated(alike, limit: 30))"])
+      notes.add("also", others.isEmpty ? nil : others.joined(separator: "; "))
+      return notes
+    }
     notes.add("why", expiry)
     notes.add("new", lead.violation?.worsening?.words)
     let others = problems.flatMap(\.consequences).map(\.failure.words).withoutRepeats
@@ -114,7 +149,8 @@ final class ProblemEntry {
     if let run = lead.shownViolation {
       let origin = run.path == nil ? "seed \(run.seed ?? report.seed)" : "one interleaving"
       let reached = "reached in \(counted(run.steps, "step")) (\(origin)): \(run.causeWords)"
-      notes.add("seen", lead.diagnostic == nil ? reached : "\(run.complaint); \(reached)")
+      notes.add("rule", lead.blame == nil ? nil : lead.diagnostic?.message)
+      notes.add("seen", lead.diagnostic == nil && lead.blame == nil ? reached : "\(run.complaint); \(reached)")
       if !run.alike.isEmpty { notes.add("also", "with the same structure: \(abridged(run.alike))") }
     }
     notes.add("row", history(glyphs))
@@ -126,7 +162,7 @@ final class ProblemEntry {
     let explain = lead.diagnostic == nil || lead.isAboutFile ? "" : "   (headway explain \(lead.code))"
     // The epilogue of a scenario has its advice.
     notes.add("fix", lead.scenario == nil ? lead.advice?.help : nil)
-    notes.add("help", lead.diagnostic?.hint.map { $0 + explain })
+    notes.add("help", lead.diagnostic?.hint.map { $0 + explain } ?? (lead.blame == nil ? nil : lead.hint))
     return notes + offer
   }
 
@@ -150,14 +186,18 @@ final class ProblemEntry {
     // The message need not name the subject of the run, or the parts that are built the same way.
     let isUnnamed =
       lead.witness.map { !$1.alike.isEmpty || !lead.message.contains($1.account?.row ?? $1.subject) } ?? false
-    if isUnnamed || problems.count > 1 && !isImported { notes.add("at", places) }
+    if lead.blame != nil {
+      notes += rules
+    } else if isUnnamed || problems.count > 1 && !isImported {
+      notes.add("at", places)
+    }
     notes.add("seen", story(glyphs))
     notes.add("row", history(glyphs))
     notes += comparisons
     notes += remedies
     notes += offer
     let explain = RuleBook.guide(to: lead.code).map { "headway explain \($0.code)" }
-    notes.add("look", lead.run?.command("lab", on: lead.design, in: report) ?? explain, isCommand: true)
+    notes.add("look", look(in: report) ?? explain, isCommand: true)
     guard isImported else { return notes }
     let others = problems.dropFirst().map { NamedPlace(file: $0.file, line: $0.span?.line, name: $0.label + $0.alike) }
     return notes
@@ -166,47 +206,85 @@ final class ProblemEntry {
       }
   }
 
+  private func briefNotes(withRemarks: Bool, in report: Report, _ glyphs: TextStyle.Glyphs) -> [Excerpt.Note] {
+    var notes: [Excerpt.Note] = []
+    if lead.blame == nil, problems.count > 1 { notes.add("at", places) }
+    notes.add("seen", joined(outline, glyphs) ?? story(glyphs))
+    notes += comparisons
+    if let advice = lead.advice, advice.isComplete {
+      let edits = advice.changes()
+      let count = "\(advice.names) (\(counted(advice.remedies.count, "edit")) in -v)"
+      notes.add(
+        "fix", withRemarks || advice.remedies.count == 1 || edits.count <= Self.longestBriefEdit ? edits : count)
+      for sentence in withRemarks ? advice.notes.omitting(said).sentences : [] { notes.add("", sentence) }
+    } else {
+      notes.add("help", lead.usualRemedy ?? lead.help)
+    }
+    notes += offer
+    notes.add("look", look(in: report), isCommand: true)
+    return notes
+  }
+
+  private func look(in report: Report) -> String? {
+    var run = lead.blame?.run ?? lead.run
+    run?.savedRun = lead.run?.savedRun
+    return run?.command("lab", on: lead.design, in: report)
+  }
+
+  /// What the rules say that predict its blame, one finding for each.
+  private var rules: [Excerpt.Note] {
+    problems.compactMap(\.diagnostic).grouped(by: \.code).map { findings in
+      let code = findings[0].code == lead.code ? "" : " (\(findings[0].code))"
+      return Excerpt.Note(label: "rule", text: findings[0].message + code)
+    }
+  }
+
   /// One line for `tolerate`, from the entries that were tried on the runs of these problems.
   var offer: [Excerpt.Note] {
     let offers = problems.map(\.toleranceOffers).filter { !$0.isEmpty }
-    guard let first = offers.first else { return [] }
+    // A line that leaves some runs of a defect would not remove its entry.
+    guard let first = offers.first, blamed == nil || offers.count == problems.count(where: { $0.violation != nil })
+    else { return [] }
     let all = offers.flatMap(\.self).withoutRepeats
     let shown = all.count <= Self.mostTolerances ? all : first
     let entries = shown.map { $0.entry(because: "WHY").text(isJSON: false) }.joined(separator: ", ")
-    let rest = shown.count < all.count ? "  # -v has \(all.count - shown.count) more" : ""
+    let more = shown.count < all.count ? "-v has \(all.count - shown.count) more" : nil
+    let rest = "  # " + (more ?? "accepts the runs seen; check again")
     return [Excerpt.Note(label: "or", text: "tolerate: [\(entries)]" + rest, isCommand: true)]
   }
 
-  /// Every problem with its line, in the words of the lab's list.
+  /// All of it in one line of a list, which begins with the number of its line.
   var summary: String {
-    if lead.violation == nil, lead.harmfulDefault == nil, let diagnostic = lead.diagnostic {
-      let title = lead.isAboutFile ? nil : RuleBook.guide(to: lead.code)?.title
-      return "\(title ?? diagnostic.message): \(places)"
+    if let blamed, lead.blame != nil {
+      return ([lead.title] + blamed.placeWords + comparisons.map { "\($0.label): \($0.text)" }).joined(separator: "; ")
     }
-    let groups = problems.grouped { $0.scenario == nil ? $0.plainOutcome : $0.message }
-    return groups.map { same in
-      let places = same.grouped { $0.lineSuffix + $0.alike }.map { onLine in
-        onLine.map(\.endingLabel).withoutRepeats.joined(separator: ",") + onLine[0].lineSuffix + onLine[0].alike
-      }
-      return (same[0].scenario == nil ? same[0].plainOutcome : same[0].message) + places.joined(separator: ",")
-    }.joined(separator: "; ")
+    let others = blamed?.placeWords ?? (problems.count > 1 || lead.span?.file != nil ? ["at \(places)"] : [])
+    return ([lead.diagnostic?.message ?? lead.message] + others).joined(separator: "; ")
   }
 
   private func history(_ glyphs: TextStyle.Glyphs) -> String? {
     guard let account = lead.shownViolation?.account ?? undeclared?.account, let row = account.row else {
       return nil
     }
-    return account.history.map { "\(row): " + $0.joined(separator: glyphs == .ascii ? " -> " : " → ") }
+    return account.history.map { "\(row): " + (joined($0, glyphs) ?? "") }
   }
 
   private var places: String {
     (isImported ? [lead] : problems).map { $0.label + $0.lineSuffix + $0.alike }.joined(separator: ", ")
   }
 
-  func story(_ glyphs: TextStyle.Glyphs) -> String? { storyLines?.joined(separator: glyphs == .ascii ? " -> " : " → ") }
+  private func story(_ glyphs: TextStyle.Glyphs) -> String? { joined(storyLines ?? [], glyphs) }
+
+  private func joined(_ lines: [String], _ glyphs: TextStyle.Glyphs) -> String? {
+    lines.isEmpty ? nil : lines.joined(separator: glyphs == .ascii ? " -> " : " → ")
+  }
 
   /// Kept, because an entry is written in several sizes to find one that fits.
   private lazy var storyLines = tellStory()
+  private lazy var outline: [String] = {
+    guard let shown = lead.shownViolation else { return [] }
+    return Story.outline(of: shown.anomaly, in: shown.trace, blamed: lead.blame, length: Self.longestOutline)
+  }()
 
   private func tellStory() -> [String]? {
     guard let anomaly = lead.shownViolation?.anomaly ?? undeclared else { return nil }
@@ -222,7 +300,7 @@ final class ProblemEntry {
   /// `fix` is the result of trying edits, and `help` is a suggestion that nobody has tried.
   fileprivate var remedies: [Excerpt.Note] {
     var notes: [Excerpt.Note] = []
-    let place = problems.count > 1 ? "at \(lead.label): " : ""
+    let place = problems.count > 1 && lead.blame == nil ? "at \(lead.label): " : ""
     if let advice = lead.advice, !advice.remedies.isEmpty {
       notes.add("fix", place + ([advice.changes()] + advice.shortfalls).joined(separator: ". "))
       for sentence in advice.notes.omitting(said).sentences { notes.add("", sentence) }

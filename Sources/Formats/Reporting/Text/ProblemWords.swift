@@ -23,6 +23,14 @@ extension Problem {
     }
   }
 
+  /// What heads its entry: the damage of its run and the condition for it, or else its message.
+  var title: String {
+    guard let violation, let blame else { return message }
+    return violation.damage.clause + (blame.conditionWords.map { " if \($0)" } ?? "")
+  }
+
+  var usualRemedy: String? { violation.flatMap { blame?.usualRemedy(against: $0.code) } }
+
   /// A few words for a list. They do not depend on which run is the witness.
   public var headline: String {
     if let headline = violation?.momentHeadline { return headline }
@@ -43,25 +51,14 @@ extension Problem {
 
   public var heading: String {
     let others = consequences.map { "; the same run shows \($0.failure.words)" }.joined()
-    return message + causeSuffix + others + (violation?.worsening.map { "; \($0.words)" } ?? "")
+    return title + causeSuffix + others + (violation?.worsening.map { "; \($0.words)" } ?? "")
   }
 
   var causeSuffix: String { cause == nil ? "" : " (with \(causeWords))" }
 
   var hasMistypedName: Bool { diagnostic?.isMistypedName == true }
 
-  var causeWords: String {
-    let count = run?.faults.withoutHolds.count ?? 0
-    let hasPoison = run?.faults.contains(where: \.isPoison) == true
-    let others = count > 1 ? ", among \(count) faults" : ""
-    return switch cause {
-    case .noFault, nil: "no fault"
-    case .race: "a race"
-    case .shortFault: count > 1 ? "\(count) short faults" : "one short fault"
-    case .longOutage: "a long outage" + others
-    case .poisonOrLostDisk: (hasPoison ? "poison" : "a lost disk") + others
-    }
-  }
+  var causeWords: String { (blame?.cause ?? cause ?? .noFault).words(of: (blame?.run ?? run)?.faults ?? []) }
 
   /// `file:line:column`, as far as it has them.
   var place: String { span.map { "\(file):\($0.line):\($0.column)" } ?? file }
@@ -81,11 +78,27 @@ extension Problem {
     if let scenario, scenario.expected != nil, scenario.decisiveAnomaly == nil {
       return "set the scenario's `outcome` to what it shows"
     }
-    return advice?.isComplete == true ? nil : diagnostic?.hint
+    return advice?.isComplete == true
+      ? nil : diagnostic?.hint ?? (advice?.remedies.isEmpty == false ? nil : usualRemedy)
   }
 
   /// For formats with room for only one of the two.
   public var help: String? { hint ?? advice?.help }
+}
+
+extension Cause {
+  /// Follows "with".
+  func words(of faults: [NamedFault]) -> String {
+    let count = faults.withoutHolds.count
+    let others = count > 1 ? ", among \(count) faults" : ""
+    return switch self {
+    case .noFault: "no fault"
+    case .race: "a race"
+    case .shortFault: count > 1 ? "\(count) short faults" : "one short fault"
+    case .longOutage: "a long outage" + others
+    case .poisonOrLostDisk: (faults.contains(where: \.isPoison) ? "poison" : "a lost disk") + others
+    }
+  }
 }
 
 extension Report {

@@ -23,15 +23,21 @@ extension SearchReport {
     switch stop {
     case .depth: return "\(left) (--depth faults)"
     case .size: return "the design has too many races to try \(left) (`--depth faults` gives a verdict without them)"
-    case .failure:
-      return "the search stopped early because the design fails, and did not finish \(left) "
-        + "(`--depth \(rounds.hasFinished(.longFaults) ? "full" : "faults")` goes on)"
+    case .failure: return "the search stopped early because the design fails, and did not finish \(left) \(sequel)"
     case .limit:
       let finished = rounds.finished.isEmpty ? "no round" : enumerated(rounds.finished.map(\.words))
       let option = depth == .full && rounds.hasFinished(.longFaults) ? "; see `--depth faults`" : ""
       return "a bound was reached before every fault was tried (finished: \(finished)\(option))"
     }
   }
+
+  /// `roundsLeftWords` in short; nil unless a failure has stopped the search.
+  var earlyStopWords: String? {
+    guard rounds.stop == .failure, let next = rounds.left.first else { return nil }
+    return "\(next.words)\(rounds.left.count > 1 ? " and later rounds" : "") \(sequel)"
+  }
+
+  private var sequel: String { "(`--depth \(rounds.hasFinished(.longFaults) ? "full" : "faults")` goes on)" }
 
   /// The bound of a verdict at a lesser depth.
   var boundWords: String? {

@@ -1,3 +1,4 @@
+import Checking
 import DesignRules
 import Documents
 import Primitives
@@ -119,10 +120,11 @@ struct VerdictLine {
     text.line(reason)
   }
 
-  /// The open errors and warnings. Blind spots have counts of their own.
+  /// The open entries that are errors and warnings. Blind spots have counts of their own.
   static func counts(of problems: [Problem]) -> [String] {
-    [Severity.error, .warning].compactMap { severity in
-      let count = problems.count { $0.isOpen && !$0.isBlindSpot && $0.severity == severity }
+    let open = problems.entries.map(\.lead).filter { $0.isOpen && !$0.isBlindSpot }
+    return [Severity.error, .warning].compactMap { severity in
+      let count = open.count { $0.severity == severity }
       return count > 0 ? counted(count, severity.rawValue) : nil
     }
   }

@@ -1,3 +1,4 @@
+import Checking
 import Results
 import Text
 
@@ -6,7 +7,7 @@ extension Worsening {
   var words: String {
     // The places matter only where the cause alone does not tell the two apart.
     let isDetailed = !isMilder || was?.needsFault == now.needsFault && now.needsFault
-    let before = was?.words(isDetailed: isDetailed) ?? "after several faults, or in a rare order"
+    let before = was?.words(isDetailed: isDetailed) ?? FailureWay.rareWords
     var after = now.words(isDetailed: isDetailed || !now.needsFault && now.places.count > 1)
     if after == before { after += now.variant.isEmpty ? ", with another result" : " (\(clipped(now.variant)))" }
     guard !isMilder else { return "was: \(before); now: \(after)" }
@@ -14,7 +15,23 @@ extension Worsening {
   }
 }
 
+extension Improvement {
+  /// `was: always; now: only after a crash`.
+  var words: String {
+    guard let now else { return "was: \(was.words(isDetailed: false)); now: only \(FailureWay.rareWords)" }
+    guard isRarer else {
+      let (gone, left) = (was.words(isDetailed: true), now.words(isDetailed: true))
+      return "no longer \(gone)\(gone == left ? " with one of its results" : ""); still \(left)"
+    }
+    let isDetailed = now.kind == .noFault
+    return "was: \(was.words(isDetailed: false)); now: only \(now.words(isDetailed: isDetailed))"
+  }
+}
+
 extension FailureWay {
+  /// For a failure that has no way.
+  static let rareWords = "after several faults, or in a rare order"
+
   func words(isDetailed: Bool) -> String {
     let isLong = cause == .longOutage
     let words =

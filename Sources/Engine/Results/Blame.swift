@@ -1,0 +1,81 @@
+public import Primitives
+
+/// The mistake behind one failing run (Sources/Engine/Checking/README.md#blames). Runs with one `id` share an entry.
+public struct Blame: Equatable, Codable, Sendable {
+  /// JSON reports print the raw values.
+  public enum Kind: String, CaseIterable, Codable, Sendable {
+    case path, expiry, race, noDeadLetters, replay
+    case repetition = "repeat"
+    case weakLog, unconfirmed, earlyAck, gap, timer, other
+    /// The findings of one rule that no run shows.
+    case rule
+  }
+
+  public struct ID: Hashable, Codable, Sendable {
+    public let kind: Kind
+    /// Only compared. It is empty where all mistakes of this kind in a design are one.
+    public let site: String
+
+    package init(_ kind: Kind, at site: String = "") {
+      self.kind = kind
+      self.site = site
+    }
+  }
+
+  /// What it takes for the damage to happen. Where a case names no actor, that is `handler`.
+  public enum Condition: Equatable, Codable, Sendable {
+    /// The faults, holds and slow answers of `run`; none for a run that fails by itself.
+    case faults
+    /// The same, if they come between two lasting steps.
+    case interrupted(isBeforeWrite: Bool)
+    case takes(branch: String)
+    case fails(reason: String)
+    case expires(row: String, after: SimDuration)
+    case overwrites(row: String)
+    case drops(channel: String)
+    case retriesForever(channel: String)
+    case replays
+    case getsAgain(channel: String)
+    case callsAgain(callee: String)
+    case retries(step: String)
+    case resumes
+    case runsAgain
+    case secondRequest
+    case replicaCrashes(of: String, isOnly: Bool)
+    case unconfirmed(channel: String)
+    case acknowledgesEarly
+    case givesUp(on: String)
+    case waitsForever(for: String)
+    /// Only one interleaving is known to show it.
+    case rareOrder
+  }
+
+  public package(set) var id: ID
+  public package(set) var condition: Condition
+  /// `pay`, or `pay.refund`; nil if the mistake is in no handler or node.
+  public package(set) var handler: String?
+  /// The deciding step or setting.
+  public package(set) var span: SourceSpan?
+  /// The failing run without the faults, holds and choices that it does not need.
+  public package(set) var run = RunSpecification(faults: [])
+  /// Of the failure in that run.
+  public package(set) var account: AnomalyAccount?
+  /// The effects that its request lacks and has, as far as the broken expectations name them.
+  public package(set) var missing: [String] = []
+  public package(set) var remaining: [String] = []
+  /// The effects that were applied, and then compensated.
+  public package(set) var undone: [String] = []
+  /// The field by which a broken expectation counts its effect, if that is not the request.
+  public package(set) var field: String?
+  /// False if it breaks only expectations that the file implies.
+  public package(set) var isStated = true
+
+  package init(_ id: ID, if condition: Condition, in handler: String? = nil, at span: SourceSpan?) {
+    self.id = id
+    self.condition = condition
+    self.handler = handler
+    self.span = span
+  }
+
+  public var cause: Cause { max(run.faults.cause, run.isInterleaving ? .race : .noFault) }
+}

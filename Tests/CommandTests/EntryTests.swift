@@ -1,0 +1,260 @@
+import Documents
+import Foundation
+import LabTesting
+import Testing
+
+/// Method: the real program checks designs with known mistakes, and the commands that it prints are run.
+@Suite struct EntryTests {
+  struct Mistake: CustomTestStringConvertible {
+    let blame: String
+    let headline: String
+    let line: Int
+    let design: String
+
+    var testDescription: String { headline }
+  }
+
+  private static let mistakes = [
+    Mistake(
+      blame: "path", headline: "`charge` happens without `order` if `shop` takes `sold_out`", line: 6,
+      design: """
+        nodes:
+          web: {kind: client, do: [{call: shop}]}
+          shop:
+            do:
+              - {effect: charge, key: id}
+              - choose: {in_stock: [], sold_out: [{fail: no stock}]}
+              - {write: order, key: id}
+        expect: {all_or_none: [[charge, order]]}
+        """),
+    Mistake(
+      blame: "path", headline: "`refund` happens, but never may if `shop` takes `generous`", line: 5,
+      design: """
+        nodes:
+          web: {kind: client, do: [{call: shop}]}
+          shop:
+            do:
+              - choose: {strict: [], generous: [{effect: refund}]}
+              - choose: {quiet: [], loud: [{write: note, key: id}]}
+        expect: {never: [refund]}
+        """),
+    Mistake(
+      blame: "repeat", headline: "`mail` happens twice if `mailer` gets `mails` again", line: 4,
+      design: """
+        channels: {mails: {kind: queue, dlq: true, redrive: ops}}
+        nodes:
+          web: {kind: client, do: [{send: mails}]}
+          mailer: {trigger: mails, do: [{effect: mail}]}
+        expect: {at_most_once: [mail]}
+        """),
+    Mistake(
+      blame: "repeat", headline: "`charge` happens twice if `shop` calls `bank` again", line: 3,
+      design: """
+        nodes:
+          web: {kind: client, do: [{call: shop}]}
+          shop: {do: [{call: bank, retry: 2}]}
+          bank: {kind: external, do: [{effect: charge}]}
+        expect: {at_most_once: [charge]}
+        """),
+    Mistake(
+      blame: "earlyAck", headline: "no `row` if `worker` crashes: it acknowledges before its work", line: 4,
+      design: """
+        channels: {jobs: {kind: queue, dlq: true, redrive: ops}}
+        nodes:
+          web: {kind: client, do: [{send: jobs}]}
+          worker: {trigger: jobs, ack: before, do: [{write: row, key: id}]}
+        expect: {once: [row]}
+        """),
+    Mistake(
+      blame: "unconfirmed", headline: "no `row` if an unconfirmed send to `jobs` is lost", line: 3,
+      design: """
+        channels: {jobs: {kind: queue, dlq: true, redrive: ops}}
+        nodes:
+          web: {kind: client, do: [{send: jobs, await: false}]}
+          worker: {trigger: jobs, do: [{write: row, key: id}]}
+        expect: {once: [row]}
+        """),
+    Mistake(
+      blame: "noDeadLetters", headline: "`jobs` is blocked if `jobs` retries a failing message forever", line: 1,
+      design: """
+        channels: {jobs: {kind: queue}}
+        nodes:
+          web: {kind: client, do: [{send: jobs}]}
+          worker: {trigger: jobs, do: [{write: row, key: id}]}
+        expect: {once: [row]}
+        """),
+    Mistake(
+      blame: "noDeadLetters", headline: "no `row` if `jobs` drops a message after its last delivery", line: 1,
+      design: """
+        channels: {jobs: {kind: queue, max_deliveries: 1}}
+        nodes:
+          web: {kind: client, do: [{send: jobs}]}
+          worker: {trigger: jobs, do: [{write: row, key: id}]}
+        expect: {once: [row]}
+        """),
+    Mistake(
+      blame: "weakLog", headline: "no `row` if the only replica of `jobs` crashes", line: 1,
+      design: """
+        channels: {jobs: {product: celery_redis}}
+        nodes:
+          web: {kind: client, do: [{send: jobs}]}
+          worker: {trigger: jobs, do: [{write: row, key: id}]}
+        expect: {once: [row]}
+        """),
+    Mistake(
+      blame: "gap", headline: "`order` happens without `mail` if `shop` crashes after `order`", line: 7,
+      design: """
+        channels: {mails: {kind: queue, dlq: true, redrive: ops}}
+        nodes:
+          web: {kind: client, do: [{call: shop}]}
+          shop:
+            do:
+              - {write: order, key: id}
+              - {send: mails}
+          mailer: {trigger: mails, do: [{effect: mail, key: id}]}
+        expect: {all_or_none: [[order, mail]]}
+        """),
+    Mistake(
+      blame: "race", headline: "`gift` happens twice for one `coupon_id` if `shop` overwrites `coupon`", line: 8,
+      design: """
+        rows: {coupon: {by: coupon_id, states: [free, used], initial: free}}
+        nodes:
+          web: {kind: client, do: [{call: shop}]}
+          shop:
+            concurrency: 2
+            do:
+              - {read: coupon, is: {used: [{stop: used}]}}
+              - {write: coupon, to: used}
+              - {effect: gift}
+        expect: {at_most_once: [{gift: coupon_id}]}
+        """),
+  ]
+
+  /// Two readers with one wrong setting, a third mistake, and a path that needs no fault.
+  private static let several = """
+    channels:
+      mails: &queue {kind: queue, dlq: true, redrive: ops}
+      notes: *queue
+    nodes:
+      web: {kind: client, do: [{call: shop}]}
+      shop: {work: transactional, do: [{write: order}, {send: mails}, {send: notes}]}
+      mailer: {trigger: mails, ack: before, do: [{effect: mail, key: id}]}
+      notifier: {trigger: notes, ack: before, do: [{effect: note, key: id}]}
+    expect: {once: [order, mail, note]}
+    """
+
+  private let folder: Folder
+
+  init() throws { folder = try Folder() }
+
+  private func check(_ design: String, _ options: String...) throws -> Program {
+    try folder.write("a.yaml", design)
+    return try Program.run(["check", "a.yaml", "--quiet"] + options, in: folder.url)
+  }
+
+  private func graph(of design: String) throws -> Item {
+    let root = try JSONReader.read(Array(try check(design, "--format", "json").output.utf8))
+    return try #require(root["graphs"]?.elements?.first)
+  }
+
+  @Test(arguments: Sweep.table(mistakes, small: 3))
+  func `a mistake is named by its damage and condition, at its deciding step`(mistake: Mistake) throws {
+    let graph = try graph(of: mistake.design)
+    let entries = try #require(graph["entries"]?.elements)
+    let headlines = entries.compactMap { $0["headline"]?.text }
+    let entry = try #require(entries.first { $0["headline"]?.text == mistake.headline }, "\(headlines)")
+    #expect(entry["blame"]?.text == mistake.blame)
+    #expect(entry["places"]?.elements?.first?.text?.hasPrefix("a.yaml:\(mistake.line):") == true)
+    #expect(entry["remedy"]?.text?.isEmpty == false)
+    let listed = Set(entries.flatMap { $0["problems"]?.elements ?? [] }.compactMap { $0.text.flatMap(Int.init) })
+    #expect(listed == Set((graph["problems"]?.elements ?? []).indices))
+  }
+
+  @Test(arguments: Sweep.table(mistakes, small: 3))
+  func `each printed command shows a failure`(mistake: Mistake) throws {
+    let commands = try check(mistake.design).output.matches(of: /= look: +headway lab a\.yaml([^\n]*)/)
+    #expect(!commands.isEmpty)
+    for command in commands {
+      let options = command.1.matches(of: /'([^']*)'|(\S+)/).map { String($0.1 ?? $0.2 ?? "") }
+      #expect(try Program.run(["run", "a.yaml", "-q"] + options, in: folder.url).status == 1, "\(options)")
+    }
+  }
+
+  @Test func `one setting at two places is one entry, with both damages and places`() throws {
+    let page = try check(Self.several).output
+    #expect(page.ranges(of: "error[HW102]").count == 1 && page.contains("; also line 8\n"), "\(page)")
+    #expect(page.contains("no `mail`") && page.contains("no `note`"), "\(page)")
+    let lines = try check(Self.several, "--format", "concise").output.split(separator: "\n")
+    #expect(lines.filter { $0.hasSuffix("[HW102]") }.map { $0.split(separator: " ")[1] } == ["error:", "note:"])
+    let sarif = try JSONReader.read(Array(try check(Self.several, "--format", "sarif").output.utf8))
+    let results = (sarif["runs"]?.elements?.first?["results"]?.elements ?? []).filter { $0["ruleId"]?.text == "HW102" }
+    #expect(results.map { $0["relatedLocations"]?.elements?.count } == [1])
+  }
+
+  @Test func `an accepted problem is in no entry, and hides none`() throws {
+    let design = Self.several + "\nallow: [{rule: HW102, on: mailer, because: known}]"
+    let graph = try graph(of: design)
+    let problems = try #require(graph["problems"]?.elements)
+    let open = problems.indices.filter { problems[$0]["suppressed"]?.text == "false" }
+    let listed = (graph["entries"]?.elements ?? []).flatMap { $0["problems"]?.elements ?? [] }
+    #expect(open.count < problems.count && Set(listed.compactMap { $0.text.flatMap(Int.init) }) == Set(open))
+  }
+
+  @Test func `a rule does not head a run that lacks its cause`() throws {
+    let design = """
+      channels: {jobs: {kind: queue, dlq: true, redrive: ops}}
+      nodes:
+        web: {kind: client, do: [{send: jobs}]}
+        worker:
+          trigger: jobs
+          ack: before
+          do: [{choose: {good: [], bad: [{fail: no stock}]}}, {write: row, key: id}]
+      expect: {once: [row]}
+      """
+    let entries = try #require(try graph(of: design)["entries"]?.elements)
+    let path = try #require(entries.first { $0["blame"]?.text == "path" })
+    #expect(path["code"]?.text == "LOST" && entries.contains { $0["code"]?.text == "HW102" })
+  }
+
+  @Test func `two rules in one line keep their codes and columns`() throws {
+    let design = """
+      channels: {jobs: {kind: queue, dlq: true, redrive: ops}}
+      nodes:
+        web: {kind: client, do: [{send: jobs}]}
+        worker: {trigger: jobs, do: [{effect: mail}, {call: bank, retry: 2}]}
+        bank: {kind: external, do: [{effect: charge}]}
+      expect: {at_most_once: [mail, charge]}
+      """
+    let lines = try check(design, "--format", "concise").output.split(separator: "\n")
+    #expect(lines.contains { $0.hasPrefix("a.yaml:4:33:") && $0.hasSuffix("[HW202]") }, "\(lines)")
+    #expect(lines.contains { $0.hasPrefix("a.yaml:4:49:") && $0.hasSuffix("[HW204]") }, "\(lines)")
+  }
+
+  @Test func `the caller in a headline accepts its own repeats, and those of no other caller`() throws {
+    let design = """
+      nodes:
+        web: {kind: client, do: [{call: api}]}
+        api: {do: [{call: psp, retry: 2}]}
+        psp: {kind: external, do: [{effect: charge}]}
+      expect: {at_most_once: [charge], tolerate: [{anomaly: DUP, of: api, because: we refund}]}
+      """
+    #expect(try check(design).status == 0)
+    let shared = design.replacing(
+      "[{call: api}]}", with: "[{call: api}, {call: billing}]}\n  billing: {do: [{call: psp}]}")
+    try folder.write("b.yaml", shared)
+    let faults = ["--fault", "{duplicate: api -> psp}", "--fault", "{duplicate: billing -> psp}"]
+    #expect(try Program.run(["run", "b.yaml", "--load", "1", "-q"] + faults, in: folder.url).status == 1)
+  }
+
+  @Test func `GitLab gets an issue for each entry, and one for a check that was cut short`() throws {
+    let issues = try #require(
+      try JSONReader.read(Array(check(Self.several, "--format", "gitlab").output.utf8)).elements)
+    #expect(issues.count == (try graph(of: Self.several)["entries"]?.elements?.count))
+    #expect(Set(issues.map { $0["fingerprint"]?.text }).count == issues.count)
+    let first = try #require(issues.first { $0["check_name"]?.text == "HW102" })
+    #expect(first["severity"]?.text == "major" && first["location"]?["path"]?.text == "a.yaml")
+    #expect(first["location"]?["lines"]?["begin"]?.text == "7")
+    let cut = try check(Self.several.replacing("ack: before, ", with: ""), "--format", "gitlab", "--budget", "10")
+    #expect(cut.status == 3 && cut.output.contains("\"check_name\": \"INCOMPLETE\""))
+  }
+}

@@ -16,7 +16,10 @@ public struct DesignParts: Equatable, Codable, Sendable {
   }
 
   /// Each is a relation and then its parts: `["call", "node web", "node pay"]`. The first only lists all names.
+  /// Those that begin with `expect` are demands, and say nothing about a place.
   public let facts: [[String]]
+
+  fileprivate static let demand = "expect "
 
   public init(facts: [[String]]) { self.facts = facts }
 
@@ -33,20 +36,27 @@ public struct DesignParts: Equatable, Codable, Sendable {
       + graph.rows.map { Kind.row.part(graph[$0.name]) } + relations.flatMap { $0.dropFirst() }
     let taken = Set(parts.map(Self.name(of:)))
     let words = graph.words.filter { !taken.contains($0) }.map(Kind.word.part)
-    facts = [["names"] + (parts + words).withoutRepeats] + relations.withoutRepeats
+    let named = Dictionary(grouping: parts.withoutRepeats, by: Self.name(of:))
+    let demands = graph.demands.flatMap { key, names in
+      names.flatMap { named[graph[$0]] ?? [] }.filter { Self.kind(of: $0) != .node }.map { [Self.demand + key, $0] }
+    }
+    facts = [["names"] + (parts + words).withoutRepeats] + (relations + demands).withoutRepeats
   }
 
   /// All parts and words, in the order of the file.
   var all: [String] { Array(facts.first?.dropFirst() ?? []) }
 
-  /// The facts in which each part occurs. For lookup only.
+  /// The facts about the place of each part. For lookup only.
   var factsByPart: [String: [[String]]] {
     var byPart: [String: [[String]]] = [:]
-    for fact in facts.dropFirst() {
+    for fact in facts.dropFirst() where !fact.isDemand {
       for part in fact.dropFirst() { byPart[part, default: []].append(fact) }
     }
     return byPart
   }
+
+  /// The kinds of expectation that name a part.
+  func demands(on part: String) -> Set<String> { Set(facts.filter { $0.isDemand && $0.last == part }.map { $0[0] }) }
 
   static func kind(of part: String) -> Kind {
     Kind(rawValue: String(decoding: part.utf8.prefix { $0 != 0x20 }, as: UTF8.self)) ?? .word
@@ -57,7 +67,22 @@ public struct DesignParts: Equatable, Codable, Sendable {
   }
 }
 
+extension [String] {
+  fileprivate var isDemand: Bool { first?.hasPrefix(DesignParts.demand) == true }
+}
+
 extension Graph {
+  /// The names that each kind of expectation is about, stated or implied.
+  fileprivate var demands: [(key: String, names: [NameID])] {
+    let expected = expectations
+    return [
+      ("at_most_once", expected.once + expected.atMostOnce), ("eventually", expected.once + expected.eventually),
+      ("all_or_none", expected.allOrNone.flatMap(\.self)), ("exclusive", expected.exclusive.flatMap(\.self)),
+      ("never", expected.forbidden), ("ends", expected.ends.map { rows[$0.row].name }),
+      ("implies", expected.implies.flatMap { [name(in: $0.condition), name(in: $0.consequence)] }),
+    ]
+  }
+
   private func part(ofNodeOf handler: HandlerID) -> String { DesignParts.Kind.node.part(self[self[handler].node].name) }
 
   /// A channel's own dead-letter queue is named after it, and so is no part by itself.

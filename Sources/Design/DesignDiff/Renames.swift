@@ -24,17 +24,22 @@ public struct Renames: Equatable, Sendable {
   private init() {}
 
   /// Finds no rename where a text would be ambiguous: a new name must be new, and stand for one old name.
+  ///
+  /// A renamed part inherits the known failures of the old one. So there is no rename either if more is expected of
+  /// it, or if the old name has gone to another part.
   public init(from old: DesignParts, to new: DesignParts) {
     let partners = Self.partners(from: old, to: new)
     guard !partners.isEmpty else { return }
     let name = DesignParts.name(of:)
     let used = Set(old.all.map(name))
     let namesakes = Dictionary(grouping: new.all, by: name)
+    let taken = Set(Set(new.all).subtracting(old.all).filter { DesignParts.kind(of: $0) != .word }.map(name))
     pairs = new.all.compactMap { part in
-      guard let before = partners[part].map(name), !used.contains(name(part)),
-        namesakes[name(part), default: []].allSatisfy({ partners[$0].map(name) == before })
+      guard let before = partners[part], !used.contains(name(part)), !taken.contains(name(before)),
+        new.demands(on: part).isSubset(of: old.demands(on: before)),
+        namesakes[name(part), default: []].allSatisfy({ partners[$0].map(name) == name(before) })
       else { return nil }
-      return Pair(kind: DesignParts.kind(of: part), old: before, new: name(part))
+      return Pair(kind: DesignParts.kind(of: part), old: name(before), new: name(part))
     }
     let renamed = Set(pairs.map(\.new))
     // Other new words may be made of new names, as the handler `scan order` is.
@@ -54,6 +59,7 @@ public struct Renames: Equatable, Sendable {
   ///
   /// A name in both versions is itself. Two others are paired if they share over half of their facts, and each is the
   /// other's only best fit. Each pair makes the facts of its neighbours more exact, so this is repeated.
+  /// In the end a pair is dropped if a removed part could have become the new one too, and could be no other.
   private static func partners(from old: DesignParts, to new: DesignParts) -> [String: String] {
     let shared = Set(old.all).intersection(new.all)
     func isCandidate(_ part: String) -> Bool { !shared.contains(part) && DesignParts.kind(of: part) != .word }
@@ -71,7 +77,11 @@ public struct Renames: Equatable, Sendable {
         return Set((facts ?? []).map { [kind, $0[0]] + $0.dropFirst().map(role) })
       }
       let found = onlyBestFits(gone.map { shape(of: $0, oldFacts[$0]) }, added.map { shape(of: $0, newFacts[$0]) })
-      guard !found.isEmpty else { return partners }
+      guard !found.isEmpty else {
+        let unpaired = added.map { shape(of: $0, newFacts[$0]) }
+        let removed = gone.map { shape(of: $0, oldFacts[$0]) }.filter { unpaired.allSatisfy($0.isDisjoint) }
+        return partners.filter { part, _ in removed.allSatisfy(shape(of: part, newFacts[part]).isDisjoint) }
+      }
       for (before, after) in found { partners[added[after]] = gone[before] }
       gone = gone.indices.filter { index in !found.contains { $0.old == index } }.map { gone[$0] }
       added.removeAll { partners[$0] != nil }

@@ -78,4 +78,29 @@ import Testing
   func `what is ambiguous is no rename`(new: String) throws {
     #expect(try pairs(Self.twins, new) == [])
   }
+
+  private static func shop(_ steps: String, _ expected: String) -> String {
+    """
+    nodes:
+      web: {kind: client, do: [{call: shop, retry: 1}]}
+      shop: {do: [{write: order, key: id}, \(steps)]}
+    expect: {\(expected)}
+    """
+  }
+
+  /// A baseline that accepts a repeated `metric` would accept a repeated `payment`.
+  @Test(arguments: [
+    ("", shop("{effect: payment}", "at_most_once: [payment]"), ["effect metric payment"]),
+    // More is expected of it.
+    ("", shop("{effect: payment}", "once: [payment]"), []),
+    // It may be `charge`, without its key.
+    (", {effect: charge, key: id}", shop("{effect: payment}", "at_most_once: [payment]"), []),
+    // There still is a `metric`.
+    ("", shop("{effect: payment}, {write: metric, key: id}", "at_most_once: [payment]"), []),
+  ])
+  func `a part in the place of another is that one only if nothing tells them apart`(
+    more: String, new: String, expected: [String]
+  ) throws {
+    #expect(try pairs(Self.shop("{effect: metric}" + more, "at_most_once: [metric]"), new) == expected)
+  }
 }

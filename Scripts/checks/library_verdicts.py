@@ -11,8 +11,8 @@ import core_yaml
 from library import swept_designs
 
 
-def check(headway: str, *arguments: str | pathlib.Path) -> list[Any]:
-    command = [headway, "check", "--faults", "1", *map(str, arguments), "--format", "json", "--quiet"]
+def check(headway: str, *arguments: str | pathlib.Path, faults: int = 1) -> list[Any]:
+    command = [headway, "check", "--faults", str(faults), *map(str, arguments), "--format", "json", "--quiet"]
     run = subprocess.run(command, capture_output=True, text=True, check=False)
     if run.returncode not in (0, 1, 3):
         sys.exit(f"check-library: headway check ended with {run.returncode}\n{run.stderr}")
@@ -22,8 +22,12 @@ def check(headway: str, *arguments: str | pathlib.Path) -> list[Any]:
 def check_library(headway: str, folder: pathlib.Path) -> list[Any]:
     swept = swept_designs(folder)
     applications = [path for path in sorted(folder.rglob("*.yaml")) if path not in swept]
-    depth = "full" if os.environ.get("HEADWAY_SWEEP") == "full" else "faults"
-    return check(headway, *swept) + check(headway, *applications, "--depth", depth)
+    sweep = os.environ.get("HEADWAY_SWEEP", "")
+    # The search of one application can cost as much as all the other designs, so the tenths take turns.
+    searched = applications[int(sweep) % len(applications) :: 10] if sweep.isdigit() else applications
+    graphs = check(headway, *swept) + check(headway, *searched, "--depth", "full" if sweep == "full" else "faults")
+    others = [path for path in applications if path not in searched]
+    return graphs + (check(headway, *others, faults=0) if others else [])
 
 
 def missing_scenarios(folder: pathlib.Path) -> list[tuple[pathlib.Path, str]]:

@@ -105,7 +105,7 @@ struct SectionSearchTests {
   @Test func `a branch is repeated on the whole design, which has other choices before it`() throws {
     var shop = Shop()
     for name in ["A", "B", "C"] {
-      let branches = (0..<(name == "C" ? 3 : Sweep.input(3, small: 2))).map { "way\($0): [{effect: \(name)\($0)}]" }
+      let branches = (0..<(name == "C" || Sweep.isComplete ? 3 : 2)).map { "way\($0): [{effect: \(name)\($0)}]" }
         .joined(separator: ", ")
       shop.add(name, node: "do: [{choose: {\(branches)}}]")
     }

@@ -102,7 +102,7 @@ import Testing
     let loaded = Lab.load(Array(text.utf8), file: "design.yaml")
     var options = CheckOptions(rules: RuleOptions())
     options.isFinal = true
-    var report = Lab.check(loaded, options)
+    var report = Lab.check(loaded, options, earlyStop: EarlyStop())
     report.compareReadings(of: loaded, options)
     if report.verdict(failOn: .error) == .pass { report.tryDefaults(of: loaded, options) }
     return report

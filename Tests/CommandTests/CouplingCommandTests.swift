@@ -76,7 +76,7 @@ import Testing
 
   /// Method: the client is in the blast radius of a node exactly if `run` shows it failing while that node is down.
   @Test func `the blast radius in JSON is that of real outages`() {
-    Law.check(Sweep.seeds(100, small: 1), minimumPercent: 100) { seed in
+    Law.check(Sweep.seeds(100, small: 1), minimumPercent: 100, enough: 3) { seed in
       let folder = try Folder()
       // With equal timeouts, a fallback can come too late for its caller.
       let text = RandomCalls.text(seed: seed).replacing(/timeout: \w+/, with: "timeout: 1s")

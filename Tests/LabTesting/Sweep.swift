@@ -11,7 +11,7 @@ public enum Sweep {
     case small
     /// The small sample of each law, and every row of each table.
     case tables
-    /// `0` to `9`. Together, the ten have every case.
+    /// `0` to `9`. Together, the ten have every case, but a costly law ends once it has `enough`.
     case tenth(Int)
     case full
   }
@@ -25,11 +25,18 @@ public enum Sweep {
 
   public static var isComplete: Bool { level == .full }
 
+  /// Whether a `Law` ends once it has `enough`: in a tenth, unless seeds were asked for.
+  static var endsEarly: Bool {
+    if case .tenth = level { askedDesigns == nil && freshSeed == nil } else { false }
+  }
+
+  private static let freshSeed = UInt32(setting("HEADWAY_FRESH_SEED"))
+
   /// The seeds that run, of this many from `first`. `HEADWAY_FRESH_SEED=N` adds a tenth as many from N.
   ///
   /// - Parameter small: the size of the small sample; by default a fiftieth.
   public static func seeds(_ all: Int, from first: UInt64 = 0, small: Int? = nil) -> [UInt64] {
-    level.seeds(all, small: small, fresh: UInt32(setting("HEADWAY_FRESH_SEED"))).map { first + $0 }
+    level.seeds(all, small: small, fresh: freshSeed).map { first + $0 }
   }
 
   /// For a law that would skip its first seeds, or is slow on them: names the seeds of the small sample.

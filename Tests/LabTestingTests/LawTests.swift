@@ -21,6 +21,19 @@ private let planted = #_sourceLocation
     withKnownIssue {
       _ = Law.count(0..<cases, minimumPercent: percent, at: planted) { $0 < checked ? .checked : .skipped("long") }
     }
+    withKnownIssue {
+      _ = Law.count(0..<cases, minimumPercent: percent, enough: 2, at: planted) {
+        $0 < cases - checked ? .skipped("long") : .checked
+      }
+    }
+  }
+
+  @Test(arguments: [(0, "4 checked, 0 skipped"), (3, "3 checked, 3 skipped (long: 3)")])
+  func `a law that has enough ends as soon as its minimum holds`(skipped: Int, counts: String) {
+    let line = Law.count(0..<10, minimumPercent: 50, enough: 4, at: planted) {
+      $0 < skipped ? .skipped("long") : .checked
+    }
+    #expect(line.hasSuffix(": \(counts)"))
   }
 
   @Test(arguments: ["expect", "require", "throw"])

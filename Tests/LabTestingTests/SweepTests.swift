@@ -21,6 +21,11 @@ import Testing
     #expect(cases(.full) == all)
   }
 
+  /// A law that has `enough` relies on it.
+  @Test func `the seeds of a tenth begin with the small sample`() {
+    #expect(Self.tenths.allSatisfy { $0.seeds(100, small: 3, fresh: nil).starts(with: 0..<3) })
+  }
+
   @Test func `fresh seeds are added to the fixed ones`() {
     #expect(Sweep.Level.full.seeds(20, small: nil, fresh: 700) == Array(0..<20) + [700, 701])
   }

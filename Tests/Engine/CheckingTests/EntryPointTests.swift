@@ -240,7 +240,8 @@ import Tracing
   }
 
   @Test func `the order of the nodes changes no verdict of a branching workflow`() {
-    Law.check(Sweep.seeds(100, small: [10, 11, 15, 19]), minimumPercent: Sweep.isComplete ? 100 : 70) { seed in
+    Law.check(Sweep.seeds(100, small: [10, 11, 15, 19]), minimumPercent: Sweep.isComplete ? 100 : 70, enough: 6) {
+      seed in
       let lines = (RandomWorkflow.branchingText(seed: seed) + "max_outage: 1m").split(separator: "\n")
       let first = try #require(lines.firstIndex(of: "nodes:")) + 1
       let end = try #require(lines[first...].firstIndex { !$0.hasPrefix("  ") })

@@ -25,7 +25,7 @@ import Testing
   }()
 
   @Test func `of random designs`() {
-    Law.check(Sweep.designs(200, small: 6), minimumPercent: 50) { seed in
+    Law.check(Sweep.designs(200, small: 6), minimumPercent: 50, enough: 9) { seed in
       try check(RandomFirstDraft.text(seed: seed), seed: seed)
     }
   }

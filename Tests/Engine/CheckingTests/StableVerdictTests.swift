@@ -52,7 +52,7 @@ import Testing
 
   @Test func `no verdict depends on the seed, and a lower max_outage breaks nothing`() {
     var passing: [String] = []
-    Law.check(Sweep.seeds(400, small: [0, 2, 41, 44]), minimumPercent: 50) { number in
+    Law.check(Sweep.seeds(400, small: [0, 2, 41, 44]), minimumPercent: 50, enough: 8) { number in
       let text = Self.design(Int(number))
       guard let found = try Self.violations(text) else { return .skipped("the search is incomplete") }
       if found.isEmpty { passing.append(text) }

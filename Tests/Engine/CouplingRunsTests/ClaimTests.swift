@@ -14,7 +14,7 @@ import Tracing
   private let options = RunOptions(logs: .ideal)
 
   @Test func `no claim about a random design contradicts its run`() {
-    Law.check(Sweep.seeds(500, small: 3), minimumPercent: 80) { seed in
+    Law.check(Sweep.seeds(500, small: 3), minimumPercent: 80, enough: 11) { seed in
       try checkClaims(seed.isMultiple(of: 2) ? RandomCalls.text(seed: seed) : RandomWorkflow.branchingText(seed: seed))
     }
   }
@@ -29,7 +29,7 @@ import Tracing
   }
 
   @Test func `the formula of the blast radius agrees with the outages`() {
-    Law.check(Sweep.seeds(500), minimumPercent: 100) { try checkBlastRadius(RandomCalls.text(seed: $0)) }
+    Law.check(Sweep.seeds(500), minimumPercent: 100, enough: 20) { try checkBlastRadius(RandomCalls.text(seed: $0)) }
   }
 
   private func checkBlastRadius(_ text: String) throws -> Law.Outcome {

@@ -33,7 +33,7 @@ import Testing
   }
 
   @Test func `coupling, the map and check agree about random designs`() {
-    Law.check(Sweep.seeds(300, small: [1, 2, 6]), minimumPercent: 60) { seed in
+    Law.check(Sweep.seeds(300, small: [1, 2, 6]), minimumPercent: 60, enough: 9) { seed in
       var plain = RandomGraph(seed: seed)
       let text =
         switch seed % 6 {

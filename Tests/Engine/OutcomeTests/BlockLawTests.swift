@@ -12,7 +12,7 @@ import Testing
   private static let seeds = Sweep.designs(5_000, small: 200)
 
   @Test func `a plain block changes no verdict`() {
-    Law.check(Sweep.designs(5_000, small: 100), minimumPercent: 50) { seed in
+    Law.check(Sweep.designs(5_000, small: 100), minimumPercent: 50, enough: 200) { seed in
       let run = try RandomRun(blocks: seed)
       let text = RandomBlocks.text(seed: seed, isWrapped: true)
       let faults = run.plan.faults.map(\.text)
@@ -73,7 +73,7 @@ import Testing
   }
 
   @Test func `no replay loses its way when all is recorded`() {
-    Law.check(Self.seeds, minimumPercent: 8) { seed in
+    Law.check(Self.seeds, minimumPercent: 8, enough: 300) { seed in
       let run = try RandomRun(blocks: seed)
       guard !run.plan.faults.contains(where: { $0.kind.keyword == .deploy }) else {
         return .skipped("the code changes")
@@ -105,7 +105,7 @@ import Testing
     minimumPercent: Int, unless excluded: [FaultKeyword] = [],
     breaches: (WorkHistory.Event, [WorkHistory.Event], WorkHistory, Graph) -> [WorkHistory.Event]?
   ) {
-    Law.check(Self.seeds, minimumPercent: minimumPercent) { seed in
+    Law.check(Self.seeds, minimumPercent: minimumPercent, enough: 300) { seed in
       let run = try RandomRun(blocks: seed)
       if run.plan.faults.contains(where: { excluded.contains($0.kind.keyword) }) { return .skipped("a clock is off") }
       guard let trace = RunTrace(run) else { return .skipped("the run is too long") }

@@ -26,7 +26,7 @@ import Testing
 
   @Test func `a job has the rows of the reference after a crash at every point`() {
     var (runs, crashed) = (0, 0)
-    Law.check(Sweep.designs(200, small: 6), minimumPercent: 100) { seed in
+    Law.check(Sweep.designs(200, small: 6), minimumPercent: 100, enough: 10) { seed in
       let job = RandomJob(seed: seed)
       let difference = try firstDifference(of: job, from: job, seed: seed) { history in
         runs += 1

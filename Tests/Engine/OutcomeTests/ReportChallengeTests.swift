@@ -10,7 +10,7 @@ import Testing
 @Suite struct ReportChallengeTests {
   @Test func `no run contradicts the report of a random design`() {
     var tested: [ReportChallenge.Claim: Int] = [:]
-    Law.check(Sweep.designs(500, small: 8), minimumPercent: 95) { seed in
+    Law.check(Sweep.designs(500, small: 8), minimumPercent: 95, enough: 16) { seed in
       for text in Self.candidates(seed: seed) {
         guard var challenge = ReportChallenge(try graph(text).loaded, seed: seed) else { continue }
         if seed == 285 { challenge.caveat = .breakerProbe }

@@ -14,7 +14,7 @@ import Testing
     var (held, broken, excused): (Set<Substring>, Set<Substring>, Int) = ([], [], 0)
     // It is rare that a record expires, as it does with seed 9206.
     let seeds = [9206] + Sweep.designs(hasItems ? 200 : 10_000, small: 200)
-    Law.check(seeds, minimumPercent: 80, label: hasItems ? "with items" : nil) { seed in
+    Law.check(seeds, minimumPercent: 80, enough: 400, label: hasItems ? "with items" : nil) { seed in
       let run = try RandomRun(seed: seed, design: RandomStates.text(seed: seed, hasItems: hasItems))
       guard let verdicts = Verdicts(run) else { return .skipped("the run is too long") }
       // A row in a livelock has no final state.

@@ -16,6 +16,8 @@ import Testing
 /// runs with a crash at a step that both have are compared one by one.
 @Suite struct SpellingLawTests {
   private static let seeds = Sweep.designs(2_000, small: 24)
+  /// A case with whole checks costs several times as much as one with single runs.
+  private static let enough = (checks: 32, runs: 48)
   /// By the text of a design, the effects whose `once` a check breaks. Most laws begin with the same designs.
   private static let verdicts = Mutex<[String: [String]]>([:])
 
@@ -38,7 +40,7 @@ import Testing
 
   @Test func `stating the field of an implication changes no verdict`() {
     var verdicts: Set<Bool> = []
-    Law.check(Self.seeds, minimumPercent: 100) { seed in
+    Law.check(Self.seeds, minimumPercent: 100, enough: Self.enough.checks) { seed in
       var design = RandomClaims(seed: seed)
       let isBroken = try ["", ", by: order_id"].map { field in
         design.implication = "{if: audit, then: mail\(field)}"
@@ -104,7 +106,7 @@ import Testing
   }
 
   @Test func `a failure remains as a warning if the list leaves its effect out`() {
-    Law.check(Self.seeds, minimumPercent: 30) { seed in
+    Law.check(Self.seeds, minimumPercent: 30, enough: Self.enough.checks) { seed in
       var design = RandomClaims(seed: seed)
       // The default has an effect off the main path only under `at_most_once`.
       let byDefault = try check(design.text().replacing("once: [audit, mail], ", with: ""))
@@ -122,7 +124,7 @@ import Testing
   @Test(arguments: RandomClaims.Test.allCases, [false, true])
   func `once holds after a crash only if the effect happened once`(test: RandomClaims.Test, writesBehindCall: Bool) {
     var outcomes: Set<Int> = []
-    Law.check(Self.seeds, minimumPercent: 50, label: "\(test), \(writesBehindCall)") { seed in
+    Law.check(Self.seeds, minimumPercent: 50, enough: Self.enough.runs, label: "\(test), \(writesBehindCall)") { seed in
       var design = RandomClaims(seed: seed)
       (design.test, design.writesBehindCall) = (test, writesBehindCall)
       guard !design.hasDecision else { return .skipped("a decision can decline the effect") }
@@ -152,7 +154,7 @@ import Testing
   }
 
   private func compareChecks(of prepare: Rewrite = { _, _ in }, _ rewrite: Rewrite) {
-    Law.check(Self.seeds, minimumPercent: 100) { seed in
+    Law.check(Self.seeds, minimumPercent: 100, enough: Self.enough.checks) { seed in
       var design = RandomClaims(seed: seed)
       design.test = RandomClaims.Test.allCases[Int(seed % 3)]
       prepare(&design, seed)
@@ -170,7 +172,7 @@ import Testing
 
   /// - Parameter spellings: nil if the law does not apply to the design.
   private func compareRuns(minimumPercent: Int, _ spellings: (RandomClaims, UInt64) -> (RandomClaims, RandomClaims)?) {
-    Law.check(Self.seeds, minimumPercent: minimumPercent) { seed in
+    Law.check(Self.seeds, minimumPercent: minimumPercent, enough: Self.enough.runs) { seed in
       guard let (one, other) = spellings(RandomClaims(seed: seed), seed) else {
         return .skipped("it has no other spelling")
       }

@@ -86,9 +86,8 @@ import Testing
   ]
 
   @Test func `with odd names, the printed faults of an entry show it and its advice removes it`() {
-    Law.check(Sweep.seeds(120, small: [2, 8, 10, 14]) + (Sweep.isComplete ? Array(120..<500) : []), minimumPercent: 10)
-    {
-      seed in
+    let seeds = Sweep.seeds(120, small: [2, 8, 10, 14]) + (Sweep.isComplete ? Array(120..<500) : [])
+    Law.check(seeds, minimumPercent: 10, enough: 6) { seed in
       let text = OddNames.design(seed: seed)
       let loaded = load(text)
       try #require(loaded.graph != nil, "\(text)")

@@ -19,7 +19,7 @@ import Testing
   private static let faultsPerDesign = 100
 
   @Test func `a design that passes holds under any one fault`() {
-    Law.check(Sweep.designs(300), minimumPercent: 30) { seed in
+    Law.check(Sweep.designs(300), minimumPercent: 30, enough: 16) { seed in
       let (deployment, text) = try Self.design(seed: seed)
       return try Self.checkPass(of: deployment, text, seed: seed)
     }
@@ -68,7 +68,7 @@ import Testing
   @Test(arguments: Selector.allCases)
   func `a heuristic misses no kind of violation`(selector: Selector) throws {
     var omissions = Omissions()
-    Law.check(Sweep.designs(150, small: 5), minimumPercent: 20, label: "\(selector)") { seed in
+    Law.check(Sweep.designs(150, small: 5), minimumPercent: 20, enough: 10, label: "\(selector)") { seed in
       let (deployment, text) = try Self.design(seed: seed, suiting: selector)
       var reduced = FaultSearch(deployment, Self.options(selector, for: deployment.graph))
       reduced.run()

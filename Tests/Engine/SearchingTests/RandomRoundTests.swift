@@ -109,7 +109,7 @@ import Testing
 
   /// What only the random round finds is a gap of the other rounds. Close it by a general rule.
   @Test func `ten times its budget finds nothing in a design that passes the other rounds`() {
-    Law.check(Sweep.designs(1_000, small: [7, 225]), minimumPercent: 40) { seed in
+    Law.check(Sweep.designs(1_000, small: [7, 225]), minimumPercent: 40, enough: 10) { seed in
       let text = RandomDecisions.text(seed: seed)
       let deployment = try Self.deployment(text)
       guard Self.passesRounds(deployment) else { return .skipped("the design fails") }
@@ -120,7 +120,7 @@ import Testing
   }
 
   @Test func `ten seeds and the opposite order of branches give the same verdict`() {
-    Law.check(Sweep.designs(500, small: 3), minimumPercent: 100) { seed in
+    Law.check(Sweep.designs(500, small: 3), minimumPercent: 100, enough: 6) { seed in
       let text = RandomDecisions.text(seed: seed)
       let (deployment, mirrored) = try (
         Self.deployment(text), Self.deployment(RandomDecisions.text(seed: seed, isMirrored: true))

@@ -99,7 +99,7 @@ import Testing
   }
 
   @Test func `every link of a random failure is an ancestor or a necessary fault`() {
-    Law.check(Sweep.seeds(500, small: 3), minimumPercent: 20) { seed in
+    Law.check(Sweep.seeds(500, small: 3), minimumPercent: 20, enough: 11) { seed in
       try checkChains(OddNames.design(seed: seed))
     }
   }

@@ -12,7 +12,7 @@ import Testing
 /// hold under arbitrary faults, which the search did not choose, and agree with the measured limits.
 @Suite struct FaultDemandTests {
   @Test func `no arbitrary fault breaks what a check has confirmed`() {
-    Law.check(Sweep.seeds(300, small: [34, 35, 36]).map(Int.init), minimumPercent: 20) { number in
+    Law.check(Sweep.seeds(300, small: [34, 35, 36]).map(Int.init), minimumPercent: 20, enough: 7) { number in
       let under = ["long_outage, poison", "drop, duplicate", "crash, long_outage"][number % 3]
       let keys = "rides_out: \(["2s", "40s"][number % 2]), tolerate: [{under: [\(under)], because: rare}, "
       let text = RandomWorkflow.branchingText(seed: UInt64(number)).replacing(/(\d+ms)\.\.\d+ms/) { $0.1 }

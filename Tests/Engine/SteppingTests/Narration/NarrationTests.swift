@@ -18,7 +18,7 @@ import Testing
     )
     let claims = SentenceClaim.all[kind] ?? []
     // The named seeds have such a sentence in every protocol.
-    Law.check(Sweep.seeds(200, small: [2, 5]).map(Int.init), minimumPercent: 20, label: "\(kind)") { seed in
+    Law.check(Sweep.seeds(200, small: [2, 5]).map(Int.init), minimumPercent: 20, enough: 6, label: "\(kind)") { seed in
       let report = try Self.order(kind, seed: seed).carryOut(crew: OneByOne()) { _ in true }
       let graph = try #require(try Lab.load(BenchRecipe(replaying: report), file: "log").graph)
       let session = LabSession(graph, .calm(of: graph), RunOptions())

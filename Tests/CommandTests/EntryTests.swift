@@ -16,6 +16,18 @@ import Testing
 
   private static let mistakes = [
     Mistake(
+      blame: "gap", headline: "`order` happens without `mail` if `shop` crashes after `order`", line: 7,
+      design: """
+        nodes:
+          web: {kind: client, do: [{call: shop}]}
+          shop:
+            do:
+              - {read: order}
+              - {write: order}
+              - {effect: mail, key: id}
+        expect: {all_or_none: [[order, mail]]}
+        """),
+    Mistake(
       blame: "path", headline: "`charge` happens without `order` if `shop` takes `sold_out`", line: 6,
       design: """
         nodes:
@@ -189,6 +201,10 @@ import Testing
     let sarif = try JSONReader.read(Array(try check(Self.several, "--format", "sarif").output.utf8))
     let results = (sarif["runs"]?.elements?.first?["results"]?.elements ?? []).filter { $0["ruleId"]?.text == "HW102" }
     #expect(results.map { $0["relatedLocations"]?.elements?.count } == [1])
+    // JUnit keeps a case for each problem.
+    let failures = try check(Self.several, "--format", "junit").output.matches(of: /"HW102" message="([^"]*)">(\S+)/)
+    #expect(failures.count == 2 && failures.allSatisfy { $0.1.hasPrefix("no `mail` if `mailer` crashes") })
+    #expect(failures.map(\.2).map { $0.prefix(9) } == ["a.yaml:7:", "a.yaml:8:"])
   }
 
   @Test func `an accepted problem is in no entry, and hides none`() throws {
@@ -244,6 +260,28 @@ import Testing
     try folder.write("b.yaml", shared)
     let faults = ["--fault", "{duplicate: api -> psp}", "--fault", "{duplicate: billing -> psp}"]
     #expect(try Program.run(["run", "b.yaml", "--load", "1", "-q"] + faults, in: folder.url).status == 1)
+  }
+
+  @Test(arguments: [("", 2), ("ack: before, ", 1)])
+  func `a blamed setting that the file lacks names its product`(setting: String, defaults: Int) throws {
+    let page = try check(
+      """
+      channels: {jobs: {product: celery_redis}}
+      nodes:
+        web: {kind: client, do: [{send: jobs}]}
+        worker: {trigger: jobs, \(setting)do: [{effect: mail, key: id}]}
+      """
+    ).output
+    #expect(page.ranges(of: ", a default of `celery_redis`, with").count == defaults, "\(page)")
+  }
+
+  @Test func `the shop of the library has an entry for each defect, and stories that begin near the fault`() throws {
+    let shop = try #require(TextFile.read(Repository.path("Graphs/online-shop/as-found.yaml")))
+    let page = try check(shop.replacing(/(?s)\nscenarios:.*/, with: "")).output
+    let lines = page.split(separator: "\n", omittingEmptySubsequences: false).dropLast()
+    #expect(lines.count <= 60 && lines.count { $0.hasPrefix("error[") || $0.hasPrefix("warning[") } == 8, "\(page)")
+    #expect(page.contains("sets order to paid") && !page.contains("sets order to submitted"), "\(page)")
+    #expect(page.contains("seen: payment performs charge → crashes"), "\(page)")
   }
 
   @Test func `GitLab gets an issue for each entry, and one for a check that was cut short`() throws {

@@ -25,7 +25,7 @@ import Testing
     Fixture("a budget exceeded", ["check", "deep.yaml", "--faults", "0"], 1, "HW702"),
     Fixture("a finding, forgiven by nobody", ["lint", "naive.yaml"], 1, "HW201"),
     Fixture("a failure, then designs that hold", ["check", "wrong.yaml", "sound.yaml", "--faults", "0"], 1, "FAIL"),
-    Fixture("a tolerance for another effect", ["check", "tolerant.yaml"], 1, "`charge` happens twice"),
+    Fixture("a tolerance for another effect", ["check", "tolerant.yaml"], 1, "\nbroken       once charge\n"),
     // A bound is reached first; it hides no failure.
     Fixture("a bound reached", ["check", "sound.yaml", "--budget", "1"], 3, "INCOMPLETE"),
     Fixture("a bound after a failure", ["check", "wrong.yaml", "--budget", "1"], 1, "FAIL"),

@@ -54,7 +54,7 @@ import Testing
   @Test(
     arguments: Sweep.table(
       [
-        ("--format=text", "error[", "FAIL  2 errors in"), ("-v", "error[", "FAIL  2 errors in"),
+        ("--format=text", "--> a.yaml:", "FAIL  2 errors in"), ("-v", "error[", "FAIL  2 errors in"),
         ("--format=junit", "<failure ", "failures=\"2\""), ("--format=github", "::error ", ", 2 errors\n"),
         ("--format=markdown", "**error ", " | 2 |\n"), ("--format=sarif", "\"ruleId\"", "\"codeFlows\""),
       ], small: 2))

@@ -19,10 +19,10 @@ import Testing
       """)
   }
 
-  @Test func `a remedy has its name, diff, price, practice and assumption, in that order`() throws {
+  @Test func `a remedy has its name, diff, price, practice and question, in that order`() throws {
     let output = try Program.run(["fix", "a.yaml"], in: folder.url).output
     #expect(
-      output.contains(/(?s)idempotency key.*\+ .*key: .*price .*in practice  code to write.*assumes/), "\(output)")
+      output.contains(/(?s)idempotency key.*\+ .*key: .*price .*in practice  code to write.*ask first/), "\(output)")
   }
 
   @Test(arguments: [["fix"], ["check", "-v"]])
@@ -30,7 +30,7 @@ import Testing
     let output = try Program.run(command + ["a.yaml", "--format", "json"], in: folder.url).output
     let fields = [
       #""patterns": ["idempotency key"]"#, #""price": ["#, #""behaviorChanges": []"#, #""inPractice": ["code to write"#,
-      #""assumptions": [""#,
+      #""assumptions": [""#, #""safe": false"#, #""questions": ["does the receiver of `charge`"#,
     ]
     for field in fields { #expect(output.contains(field), "\(output)") }
   }

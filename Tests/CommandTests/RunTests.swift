@@ -30,6 +30,18 @@ import Testing
     #expect(anomalies.allSatisfy { $0["count"] as? Int == 2 })
   }
 
+  @Test func `a run takes a branch by its name, and is saved with it`() throws {
+    let folder = try Folder()
+    try folder.write(
+      "desk.yaml",
+      "nodes: {desk: {do: [{weights: {excuse: 999}, choose: {refund: [{effect: money_back}], excuse: []}}]}}")
+    let run = try Program.run(["run", "desk.yaml", "--choose", "refund", "--save", "run.json"], in: folder.url)
+    #expect(run.status == 0 && run.output.contains("performs money_back"))
+    let replay = try Program.run(["replay", "run.json"], in: folder.url)
+    #expect(replay.status == 0 && replay.output.contains("The same run"))
+    #expect(try Program.run(["run", "desk.yaml", "--choose", "refnud"], in: folder.url).status == 64)
+  }
+
   @Test func withoutARetryTheCallerIsOrphaned() throws {
     let folder = try Folder()
     try folder.write("once.yaml", Designs.naive.replacing(", retry: 2", with: ""))

@@ -104,6 +104,7 @@ def remedies(program):
     yield from printed(program, "fix", "fix shop.yaml --logs ideal --budget 400")
     # This budget reaches a partial remedy that needs something of the database.
     yield from printed(program, "fix", "fix shop.yaml --logs ideal --budget 500")
+    yield from printed(program, "fix", "fix twice.yaml --entry 1", "fix twice.yaml --entry 1 --budget 1")
     yield from printed(program, "sarif", "check twice.yaml", option="--format sarif")
     yield from printed(program, "fix", "fix twice.yaml --apply 1")
 

@@ -118,7 +118,7 @@ steps:
       what went wrong.
 
       You already know three of its findings.
-    task: Check the design (<check>), and open the problem `work stuck in orders`.
+    task: Check the design (<check>), and open the problem `orders is blocked`.
     begin: [run calm, go start]
     goal: checked and seen(STUCK) >= 1
     ask: The email fails, and is retried every 45 s. How often is that in a day?
@@ -133,7 +133,7 @@ steps:
     hints:
       - Press <check>, and watch the list of problems fill.
       - You have seen work done twice and work half done. Open the problem that is stuck, and read the last events.
-      - Press <check>, then the number beside `work stuck in orders`. The last events count the attempts.
+      - Press <check>, then the number beside `orders is blocked`. The last events count the attempts.
     solution: [check, finding STUCK, go end]
     done: |
       It will retry forever, and the orders behind it wait.

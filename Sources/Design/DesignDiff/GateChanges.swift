@@ -190,7 +190,8 @@ extension DesignDiff {
       if !isSameTrial(scenario, after) {
         changes.append(
           DesignChange(
-            scenario.name, .risky("has different faults or load", because: "the old case is no longer checked"),
+            scenario.name,
+            .risky("has different faults, load or branches", because: "the old case is no longer checked"),
             at: place))
       }
       changes += outcomeChanges(from: scenario.outcome, to: after.outcome, of: scenario.name)
@@ -209,12 +210,12 @@ extension DesignDiff {
     return changes
   }
 
-  /// The same load and the same faults, in whatever order the files have them.
+  /// The same load and branches, and the same faults in whatever order the files have them.
   private func isSameTrial(_ before: Scenario, _ after: Scenario) -> Bool {
     let entries = [before.faults.map(\.entries), after.faults.map { $0.entries.mapValues(renames.oldSpelling) }]
     let faults = entries.map { Dictionary(grouping: $0, by: \.self).mapValues(\.count) }
     return faults[0] == faults[1] && (before.load.count, before.load.every) == (after.load.count, after.load.every)
-      && before.load.shape == after.load.shape
+      && before.load.shape == after.load.shape && before.branches == after.branches.map(renames.oldSpelling)
       && Set(before.load.same.map { old[$0] }) == Set(after.load.same.map { new[$0] })
   }
 

@@ -42,6 +42,8 @@ public struct RuleGuide: Sendable {
   public var references: [String]
   /// Nil if the anomalies are only symptoms of a structural problem, which a tolerance does not accept.
   public var cause: RuleCause?
+  /// Nil if no blame of a run is the same mistake. The rule may then head any run that has its `cause`.
+  public var blame: RuleBlame?
   /// True if one fault or race under the usual load shows the mistake, so that a search can refute a finding.
   public var isRefutable = false
   /// The anomalies that a run can show where the rule is right.

@@ -6,6 +6,8 @@ public enum RuleCause: Sendable {
   case splitWork
   /// The work of one trigger runs again.
   case repetition
+  /// It runs again after its receiver has forgotten the key.
+  case forgottenKey
   /// Two attempts overlap on one row.
   case race
   /// Work outlasts a lease.

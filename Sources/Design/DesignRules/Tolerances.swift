@@ -3,7 +3,8 @@ import ProgressGraph
 
 /// Accepts the findings whose whole risk the design already lists under `tolerate`.
 ///
-/// Only runs can tell which faults a finding needs, so the check applies the entries with `under`.
+/// Only runs can tell which faults a finding needs, and which effects half-done work lacks. So the check applies the
+/// entries with `under`, and those that cover an anomaly of another code.
 struct Tolerances {
   private let design: Design
   private let flow: Arcs
@@ -22,9 +23,7 @@ struct Tolerances {
   /// The reason of a tolerance, if every anomaly that the finding predicts is tolerated wherever it can occur.
   func reason(toAccept finding: Finding) -> String? {
     guard let guide = RuleBook.guide(to: finding.code), guide.cause != nil else { return nil }
-    let reasons = (finding.anomalies ?? guide.anomalies).map { code in
-      reason(toAccept: code, of: finding) ?? (code == .partial || code == .saga ? reason(toLoseRestOf: finding) : nil)
-    }
+    let reasons = (finding.anomalies ?? guide.anomalies).map { reason(toAccept: $0, of: finding) }
     return reasons.contains(nil) ? nil : reasons.first ?? nil
   }
 
@@ -57,32 +56,6 @@ struct Tolerances {
     }
     let reasons = effects(of: finding, from: handlers).map { reason(toAccept: code, at: $0) }
     return reasons.contains(nil) ? nil : reasons.first ?? nil
-  }
-
-  /// Half-done work is accepted if `LOST` is, for each effect that it can lack.
-  private func reason(toLoseRestOf finding: Finding) -> String? {
-    let entries = graph.expectations.tolerate.filter { $0.anomaly == .lost && $0.under.isEmpty }
-    guard !entries.isEmpty else { return nil }
-    let reasons = handlers(of: finding).flatMap(stepsAfterFirstEffect).flatMap(effects(of:)).map { step in
-      entries.first { $0.subject.map { design.names(of: step).contains(graph[$0]) } ?? false }?.because
-    }
-    return reasons.contains(nil) ? nil : reasons.first ?? nil
-  }
-
-  /// Half-done work has done its first step with an effect, unless it can go on without that one.
-  private func stepsAfterFirstEffect(of handler: HandlerID) -> [StepID] {
-    let steps = index.forwardSteps(of: handler).filter { !effects(of: $0).isEmpty }
-    guard let first = steps.first, index[first].isCertain, !graph[first].verb.isUnconfirmed,
-      graph.inlineBlocks(of: first).isEmpty,
-      graph.nesting(of: first).dropFirst().allSatisfy({ graph[$0].verb.isTransaction || graph[$0].isPlainBlock })
-    else { return steps }
-    if case .call(let call) = graph[first].verb, !call.isAwaited { return steps }
-    return steps.dropFirst().filter { !design.guards.commitTogether(first, $0) }
-  }
-
-  /// The steps with the effects that this one has or leads to.
-  private func effects(of step: StepID) -> [StepID] {
-    isEffect(step) ? [step] : effects(from: index.receivers(of: step))
   }
 
   /// True if the name is that of the handler or its node, or of a channel from which all of the handler's work comes.

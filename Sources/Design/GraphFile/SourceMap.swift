@@ -15,6 +15,8 @@ public struct SourceMap: Sendable {
   var channels: [Pair] = []
   var handlers: [Pair] = []
   package var steps: [Item] = []
+  /// The steps whose label has been given a number, such as `order-2`, each with its name in the file.
+  package internal(set) var numberedSteps: [(step: StepID, name: String)] = []
   var scenarios: [Pair] = []
   /// The texts that releases up to 0.5.0 read as stable fields, such as `none` and `uuid()`. For lookup only.
   var reinterpretedFields: Set<String> = []

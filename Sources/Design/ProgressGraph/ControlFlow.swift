@@ -23,6 +23,14 @@ extension GraphIndex {
     return !exits.contains(.next)
   }
 
+  /// True if the steps are in two alternatives of one step. Their order in the file then means nothing.
+  public func areAlternatives(_ one: StepID, _ other: StepID) -> Bool {
+    let others = graph.nesting(of: other).compactMap(block(around:)).filter { $0.kind == .alternative }
+    return graph.nesting(of: one).compactMap(block(around:)).contains { own in
+      own.kind == .alternative && others.contains { $0.owner == own.owner && $0 != own }
+    }
+  }
+
   /// True if the steps have different `when` conditions, so that no trigger runs both.
   public func areForDifferentEvents(_ one: StepID, _ other: StepID) -> Bool {
     guard let first = self[one].event, let second = self[other].event else { return false }

@@ -60,6 +60,14 @@ extension Graph {
     }
   }
 
+  /// The options of a decision as a scenario or `--choose` names them, each in one word: `no_answer`.
+  public func choosableNames(at step: StepID) -> [String] {
+    optionNames(at: step).map { $0.split(separator: " ").joined(separator: "_") }
+  }
+
+  /// Those of all decisions, in the order of the file.
+  public var choosableNames: [String] { stepIDs.flatMap(choosableNames(at:)).withoutRepeats }
+
   /// The shortest of a wait's timeout and the deadlines of the blocks around it.
   public func timeLimit(ofWait step: StepID) -> SimDuration? {
     guard case .wait(let wait) = self[step].verb else { return nil }

@@ -6,6 +6,8 @@ public struct Scenario: Equatable, Sendable {
   public var summary = ""
   public var load = Load.single
   public var faults: [Fault] = []
+  /// Its `choose`: the names of the branches and answers that the run takes. Other decisions are drawn.
+  public var branches: [String] = []
   /// The codes that the run shows, sorted; nil where the file declares none.
   public var outcome: [AnomalyCode]?
   /// Its `result` and `effects`.

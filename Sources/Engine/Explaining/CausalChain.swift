@@ -92,8 +92,16 @@ public struct CausalChain: Equatable, Sendable {
     let others = links.filter { link in
       !trace[link.position].isOne(of: .acknowledged) && !blamed.contains { $0.position == link.position }
     }
-    // Without a fault, the usual path is long, and only its end tells anything.
-    keep(faults + blamed + (faults.isEmpty ? others.sorted { $0.position > $1.position } : others), atMost: limit)
+    keep(faults + blamed + nearestFirst(others, to: faults.first?.position), atMost: limit)
+  }
+
+  /// The usual path is long, and only its part around the fault tells anything. Without a fault, that is its end.
+  private func nearestFirst(_ links: [Link], to fault: Int?) -> [Link] {
+    guard let fault else { return links.sorted { $0.position > $1.position } }
+    let (before, after) = (links.filter { $0.position < fault }, links.filter { $0.position >= fault })
+    let telling = before.filter { !trace[$0.position].readsRow || trace[$0.position].place == trace[fault].place }
+    let latest = telling.sorted { $0.position > $1.position }
+    return [after.prefix(1), latest.prefix(1), after.dropFirst(), latest.dropFirst()].flatMap(\.self)
   }
 
   /// The open calls from a place down to the work that they wait for, and the faults that hold that up.

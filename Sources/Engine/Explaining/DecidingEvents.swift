@@ -181,6 +181,8 @@ struct DecidingEvents {
       return true
     }
     if event.isOne(of: .requeued) { return true }
+    // Of two requests in conflict, the second may pass for a repeat of the first.
+    if event.isOne(of: .deduplicated), let rival = events.rival, trace[rival].root != event.root { return true }
     if event.isOne(of: .storedUncommitted) {
       return !trace[position...].contains { $0.isEffect && $0.links.message == event.links.message }
     }

@@ -3,7 +3,7 @@ public import DesignRules
 import GraphFile
 import Infrastructure
 public import LabEngine
-import Primitives
+package import Primitives
 import ProgressGraph
 public import Results
 
@@ -65,8 +65,12 @@ public struct Fix: Sendable {
     suggestions = TemplateSuggestion.all(for: draft.changes, in: original)
   }
 
+  /// True if it rests on no question to the user.
+  public var isSafe: Bool { changes.areSafe && behaviorChanges.isEmpty }
+
   /// Fixes that rank alike stay in the order in which they were found, which begins with the usual patterns.
   func ranks(before other: Fix) -> Bool {
+    guard isSafe == other.isSafe else { return isSafe }
     guard behaviorChanges.isEmpty == other.behaviorChanges.isEmpty else { return behaviorChanges.isEmpty }
     return changes.reluctance < other.changes.reluctance
   }
@@ -98,6 +102,8 @@ public struct FixPlan: Sendable {
     case undeclared
     /// Removes unnecessary edits from the best partial fix, and runs a full check on the result.
     case partial
+    /// Looks for edits against one entry of a check.
+    case entry
   }
 
   /// The edited design with the fewest defects, reported when no complete fix was found.
@@ -125,6 +131,12 @@ public struct FixPlan: Sendable {
   /// If no complete fix was found: the defects left after the partial fix, or all defects if there is no partial fix.
   public internal(set) var remaining: [Defect] = []
   public internal(set) var untried: [Approach] = []
+  /// True if the budget or a signal ended the search.
+  public internal(set) var isStopped = false
+  /// True if a whole check of the design can take most of the usual budget.
+  public internal(set) var isLarge = false
+  /// Nil unless the search was for one entry. `defects` are then that entry's, and a fix leaves the others.
+  @Boxed package internal(set) var entry: EntryRepair? = nil
   public internal(set) var drafts = 0
   public internal(set) var runs = 0
   /// The check of the unedited design.
@@ -140,10 +152,11 @@ public struct FixPlan: Sendable {
   /// The fixes that `headway fix --apply` can write to the file: the complete ones, or else the partial one.
   public var offers: [Fix] { partial.map { [$0.fix] } ?? fixes }
 
-  public var holds: Bool { verdict == .pass && defects.isEmpty }
+  public var holds: Bool { verdict == .pass && defects.isEmpty && entry == nil }
 
   /// The verdict of `headway fix`: a pass if a fix was found, or if the unedited design already passes its check.
   public var outcome: Verdict {
+    if entry != nil { return fixes.isEmpty ? .fail : .pass }
     if verdict == .pass || !fixes.isEmpty { return .pass }
     return verdict == .fail ? .fail : verdict ?? .inconclusive
   }

@@ -3,6 +3,7 @@ import Explaining
 import LabEngine
 import Primitives
 import ProgressGraph
+import Properties
 public import Results
 import Tracing
 
@@ -20,6 +21,8 @@ public struct RemedyPrice: Sendable {
   public let shorterLimits: [OutageLimit]
   /// The work that is now parked or blocked until a person acts.
   public let tasks: [Incident]
+  /// The accepted work that now fails or is undone.
+  public let failures: [Incident]
   /// The new harms that the file tolerates.
   public let tolerated: [FailureID]
 
@@ -35,11 +38,19 @@ public struct RemedyPrice: Sendable {
     }
     waits = pairs.filter { isMuchLonger($0.new, than: $0.old) }.map(\.new)
     shorterLimits = pairs.filter { isMuchLonger($0.old, than: $0.new) }.map(\.new)
-    tasks = new.tasks.filter { task in
-      let known = old.tasks.compactMap(\.request).filter { $0.result == task.request?.result }.flatMap(\.atEachPlace)
-      return task.request?.atEachPlace.contains { !known.map(\.holder).contains($0.holder) } ?? true
-    }
+    tasks = new.tasks.atOtherPlaces(than: old.tasks)
+    failures = new.failures.atOtherPlaces(than: old.failures)
     self.tolerated = tolerated
+  }
+}
+
+extension [Incident] {
+  /// Those whose request has its result at a node at which none of the old ones has it.
+  func atOtherPlaces(than old: [Incident]) -> [Incident] {
+    filter { incident in
+      let known = old.compactMap(\.request).filter { $0.result == incident.request?.result }.flatMap(\.atEachPlace)
+      return incident.request?.atEachPlace.contains { !known.map(\.holder).contains($0.holder) } ?? true
+    }
   }
 }
 
@@ -47,6 +58,7 @@ public struct RemedyPrice: Sendable {
 struct Behavior {
   let limits: [OutageLimit]
   let tasks: [Incident]
+  let failures: [Incident]
   let caller: String?
   /// The effects of the first request in a run without faults: those that its answer waits for, and the later ones.
   let beforeAnswer: [String]
@@ -61,6 +73,9 @@ struct Behavior {
     else { return nil }
     limits = measured.measured
     tasks = (report.search?.incidents ?? []).filter(\.needsPerson)
+    failures = (report.search?.incidents ?? []).filter {
+      !$0.needsPerson && [.failed, .undone].contains($0.request?.result)
+    }
     let start = calm.trace.first { $0.verb == .started }
     let answer = calm.trace.lastIndex { $0.lane == start?.lane && $0.root == start?.root }
     func effects(_ events: [TraceEvent]) -> [String] {

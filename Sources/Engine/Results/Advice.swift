@@ -13,8 +13,10 @@ public struct Advice: Equatable, Codable, Sendable {
     case noSweep(row: String, state: String)
     /// A non-durable caller gave up in an outage of this length, which is too long to bridge with retries.
     case longOutage(SimDuration)
-    /// The edits that end it add this repeat, loss or half-done work.
+    /// The edits that end it add this failure.
     case harm(FailureID)
+    /// The edits that end it get an error of the rule with this code.
+    case finding(String)
     /// The edits that end it change the work that is done without a fault.
     case behavior(BehaviorChange)
     /// The search for edits used up its budget of simulator steps before it had tried every remedy.
@@ -45,6 +47,9 @@ public struct Advice: Equatable, Codable, Sendable {
     /// What it claims about something that no run can test, such as a provider.
     public var assumption: String?
 
+    /// What the user has to answer with yes before making it; nil if it is safe.
+    public var question: String?
+
     /// The name of the pattern that it belongs to, such as "outbox".
     public var pattern: String?
 
@@ -70,6 +75,10 @@ public struct Advice: Equatable, Codable, Sendable {
   public var coversEveryFault = false
   /// What the edits change besides. None of these rules them out.
   public var behaviorChanges: [BehaviorChange] = []
+  /// How many more requests of the run get an error with the edits.
+  public var refusals = 0
+  /// False if the edits are not the usual remedy for the run's blame.
+  public var isUsual = true
   /// The other violations whose runs were repeated with these edits, and no longer show them. As positions in
   /// `SearchReport.violations`.
   public var alsoEnds: [Int] = []

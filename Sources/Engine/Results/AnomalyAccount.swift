@@ -26,6 +26,8 @@ public struct AnomalyAccount: Hashable, Codable, Sendable {
   public var reason: AnomalyReason
   /// As `AnomalySubject.members`.
   public var members: [String]?
+  /// As `FailureID.terms`.
+  public var terms: [FailureID.Term]?
   /// The name of the node whose work has the anomaly.
   public var worker: String?
   /// The item or turn that it is about, if it is not about a whole request.

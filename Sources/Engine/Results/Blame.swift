@@ -50,12 +50,22 @@ public struct Blame: Equatable, Codable, Sendable {
     case rareOrder
   }
 
+  /// A step label that the file does not have, such as `order-2`, and what the file calls that step.
+  public struct NumberedLabel: Hashable, Codable, Sendable {
+    public let label: String
+    public let name: String
+
+    package init(_ label: String, of name: String) { (self.label, self.name) = (label, name) }
+  }
+
   public package(set) var id: ID
   public package(set) var condition: Condition
   /// `pay`, or `pay.refund`; nil if the mistake is in no handler or node.
   public package(set) var handler: String?
   /// The deciding step or setting.
   public package(set) var span: SourceSpan?
+  /// The product whose default that setting is; nil if the file has it.
+  public package(set) var product: String?
   /// The failing run without the faults, holds and choices that it does not need.
   public package(set) var run = RunSpecification(faults: [])
   /// Of the failure in that run.
@@ -69,6 +79,8 @@ public struct Blame: Equatable, Codable, Sendable {
   public package(set) var field: String?
   /// False if it breaks only expectations that the file implies.
   public package(set) var isStated = true
+  /// Those of its design. Faults and conditions name steps by their labels, and a headline must not.
+  public package(set) var numberedLabels: [NumberedLabel] = []
 
   package init(_ id: ID, if condition: Condition, in handler: String? = nil, at span: SourceSpan?) {
     self.id = id

@@ -3,20 +3,34 @@ package import Properties
 
 /// Identifies all anomalies with one code and subject, by name, so that runs and designs can be compared.
 public struct FailureID: Hashable, Codable, Sendable {
+  /// An effect, or a row in one of some states.
+  public struct Term: Hashable, Codable, Sendable {
+    public let name: String
+    /// Empty for an effect.
+    public let states: [String]
+
+    package init(_ name: String, states: [String] = []) { (self.name, self.states) = (name, states) }
+  }
+
   public let code: AnomalyCode
   /// As reports print it, and baselines store it.
   public let subject: String
   /// The effects, rows, node or channel in `subject`. They follow from it, and so are not compared.
   public let members: [String]
+  /// The row in `subject` with its state, or the condition and the consequence of an implication; otherwise nil.
+  public let terms: [Term]?
 
-  public init(_ code: AnomalyCode, _ subject: String, members: [String]? = nil) {
+  public init(_ code: AnomalyCode, _ subject: String, members: [String]? = nil, terms: [Term]? = nil) {
     self.code = code
     self.subject = subject
     self.members = members ?? [subject]
+    self.terms = terms
   }
 
   package init(_ anomaly: Anomaly, in graph: Graph) {
-    self.init(anomaly.code, anomaly.subject.name(in: graph), members: anomaly.subject.members(in: graph))
+    let subject = anomaly.subject
+    self.init(
+      anomaly.code, subject.name(in: graph), members: subject.members(in: graph), terms: subject.terms(in: graph))
   }
 
   package init(_ cause: ViolationCause, in graph: Graph) {
@@ -45,10 +59,24 @@ public struct FailureID: Hashable, Codable, Sendable {
   }
 }
 
+extension AnomalySubject {
+  package func terms(in graph: Graph) -> [FailureID.Term]? {
+    func named(_ term: Expectations.Term) -> FailureID.Term {
+      guard case .row(let row, let states) = term else { return FailureID.Term(graph[graph.name(in: term)]) }
+      return FailureID.Term(graph[graph.rows[row].name], states: states.map { graph.rows[row].name(of: $0) })
+    }
+    return switch self {
+    case .effect, .group, .exclusion, .node, .channel: nil
+    case .row(let row, let state): [named(.row(row, [state]))]
+    case .implication(let position): graph.expectations.implies[position].terms.map(named)
+    }
+  }
+}
+
 extension AnomalyReport {
-  public var failure: FailureID { FailureID(code, subject, members: account?.members) }
+  public var failure: FailureID { FailureID(code, subject, members: account?.members, terms: account?.terms) }
 }
 
 extension ViolationReport {
-  public var failure: FailureID { FailureID(code, subject, members: account?.members) }
+  public var failure: FailureID { FailureID(code, subject, members: account?.members, terms: account?.terms) }
 }

@@ -29,6 +29,8 @@ public struct Problem: Sendable {
   public let index: Int
   /// The file of its design.
   public let design: String
+  /// True if that design was read from infrastructure files.
+  package internal(set) var isImported = false
   /// `HW201`, `DUP`, `OUTCOME`.
   public package(set) var code: String
   public var subject: String
@@ -59,6 +61,9 @@ public struct Problem: Sendable {
   public var isOpen: Bool { suppression == nil && !isRepeat }
   public var isKnown: Bool { suppression == .baseline }
   public var isWaived: Bool { if case .waived = suppression { true } else { false } }
+
+  /// True for an error, also a declared one, and for a warning that has a run of its own.
+  package var isProven: Bool { !isWaived && (severity == .error || witness?.violation.isEvidence == true) }
   public var isAboutFile: Bool { if case .file = source { true } else { false } }
   public var isBlindSpot: Bool { topic?.isBlindSpot == true }
   public var topic: Diagnostic.Topic? { if case .skippedInput = source { .unread } else { diagnostic?.topic } }

@@ -7,10 +7,8 @@ extension GraphReport {
   /// Each problem once, suppressed or not.
   public var problems: [Problem] { unmergedProblems.mergingViolations().mergingScenarios().mergingSameRuns().ranked }
 
-  /// What the lab lists: the errors, declared ones too, and the warnings that have a run of their own to open.
-  public var labProblems: [Problem] {
-    problems.filter { !$0.isWaived && ($0.severity == .error || $0.witness?.violation.isEvidence == true) }
-  }
+  /// What speaks against a design.
+  public var provenProblems: [Problem] { problems.filter(\.isProven) }
 
   /// Every finding and failing run separately. Baselines list these, because merging depends on the witnesses.
   public var unmergedProblems: [Problem] {
@@ -33,6 +31,7 @@ extension GraphReport {
     if let replay, !replay.holds {
       all.append(Problem(source: .replay(replay), index: 0, design: file, code: "REPLAY", subject: "replay"))
     }
+    for index in all.indices { all[index].isImported = imported != nil }
     return all
   }
 

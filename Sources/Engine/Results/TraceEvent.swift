@@ -168,6 +168,8 @@ public struct TraceEvent: Equatable, Codable, Sendable {
   public var isRowShared = false
   /// Of a failure: true if the row of its step lives in the node, so that no database is involved.
   public var isRowInNode = false
+  /// Of a failure: true if its step is in a `tx`, whose writes it takes back.
+  public var rollsBack = false
   /// True if each instance has its own copy of that row.
   public var isRowInMemory = false
   /// True for a write of a stream job that lasts from now on. The job has seen it since its `stagedRow` event.

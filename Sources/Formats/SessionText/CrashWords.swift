@@ -25,7 +25,7 @@ extension CrashPreview.Ending {
   fileprivate var clauses: [String] {
     // The result of a request says the same as these, in plainer words.
     let others = anomalies.filter { requests.isEmpty || ![.orphan, .parked].contains($0.code) }
-    return (failures + others).map { $0.code.headline(of: clipped($0.subject)) }
+    return (failures + others).map(\.damage.unquoted)
       + requests.map { "request \($0.headline)" }.withoutRepeats
   }
 }

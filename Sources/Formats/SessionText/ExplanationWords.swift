@@ -88,7 +88,7 @@ extension RunEnding {
   }
 
   fileprivate var words: String {
-    func names(_ anomalies: [FailureID]) -> String { enumerated(anomalies.map(\.plainWords), limit: 2) }
+    func names(_ anomalies: [FailureID]) -> String { enumerated(anomalies.map(\.damage.unquoted), limit: 2) }
     // The result of the request already says that its caller has missed the answer.
     let allowed = others.filter { $0.code != .orphan }
     let parts = [

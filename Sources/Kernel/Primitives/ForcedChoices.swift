@@ -35,14 +35,24 @@ public struct ForcedChoices: Hashable, Sendable {
 
   /// By ordinal, each once.
   public private(set) var entries: [Entry] = []
+  /// Branches and answers by name, for the choices without an entry. See `option(among:after:)`.
+  public var branches: [String] = []
   /// They are no part of `text`.
   public var responseTimes: [ResponseTime] = []
 
   public static let none = ForcedChoices()
 
-  public init() {}
+  public init(branches: [String] = []) { self.branches = branches }
 
-  public var isEmpty: Bool { entries.isEmpty && responseTimes.isEmpty }
+  public var isEmpty: Bool { entries.isEmpty && branches.isEmpty && responseTimes.isEmpty }
+
+  /// The option that `branches` give to a choice: the next of them, or else the last that it has.
+  ///
+  /// - Parameter earlier: how many choices they have decided so far.
+  public func option(among names: [String], after earlier: Int) -> Int? {
+    let preferred = branches.dropFirst(earlier).prefix(1) + branches.reversed()
+    return preferred.lazy.compactMap { names.firstIndex(of: $0) }.first
+  }
 
   public subscript(_ ordinal: Int) -> Int? {
     get { entries.first { $0.ordinal == ordinal }?.option }
@@ -56,13 +66,17 @@ public struct ForcedChoices: Hashable, Sendable {
 
   // MARK: As text
 
-  /// `1=2 4=1`: the ordinal of each choice and the number of its option, both from 1.
-  public var text: String { entries.map { "\($0.ordinal)=\($0.option + 1)" }.joined(separator: " ") }
+  /// `1=2 4=1 refund`: the ordinal of each choice and the number of its option, both from 1, and then the `branches`.
+  public var text: String { (entries.map { "\($0.ordinal)=\($0.option + 1)" } + branches).joined(separator: " ") }
 
   /// Nil for a text that says no such thing, or says it twice.
   public init?(_ text: String) {
     for word in text.split(whereSeparator: { $0 == " " || $0 == "," }) {
       let parts = word.split(separator: "=", omittingEmptySubsequences: false)
+      if parts.count == 1 {
+        branches.append(String(word))
+        continue
+      }
       guard parts.count == 2, let ordinal = Int(parts[0]), let option = Int(parts[1]), ordinal > 0, option > 0,
         self[ordinal] == nil
       else { return nil }

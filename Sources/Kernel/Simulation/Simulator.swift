@@ -92,8 +92,10 @@ public struct Simulator<M: Machine>: Sendable {
   private(set) var choices: SeededGenerator
   /// With those that `policy` has decided against the draw, so that they repeat the run without it.
   public private(set) var forced: ForcedChoices
-  /// Decides a choice that is not forced, given its machine and its ordinal. Nil leaves it to the draw.
-  public var policy: (@Sendable (M, OpenChoice<M>, Int) -> Int?)?
+  /// Decides a choice that is not forced, given its machine, its ordinal, and how many it has decided so far. Nil
+  /// leaves it to the draw.
+  public var policy: (@Sendable (M, OpenChoice<M>, _ ordinal: Int, _ decided: Int) -> Int?)?
+  private var decidedByPolicy = 0
   /// How many choices machines have left open so far.
   public private(set) var choiceCount = 0
   /// The step that last armed a timer of random length, other than a background timer.
@@ -531,7 +533,9 @@ extension Simulator {
   private mutating func decide(_ choice: OpenChoice<M>, at machine: MachineID) -> Int {
     choiceCount += 1
     let drawn = choices.draw(weights: choice.weights)
-    if forced[choiceCount] == nil, let option = policy?(cluster[machine].machine, choice, choiceCount) {
+    if forced[choiceCount] == nil, let option = policy?(cluster[machine].machine, choice, choiceCount, decidedByPolicy)
+    {
+      decidedByPolicy += 1
       if option != drawn { forced[choiceCount] = option }
     }
     guard let option = forced[choiceCount], choice.options.contains(option) else { return drawn }

@@ -39,27 +39,31 @@ struct BaselineArguments: ParsableArguments {
   func open(
     for paths: [String], _ rules: RuleOptions, options: Baseline.Options? = nil, sparing files: inout TakenFiles
   ) throws -> BaselineDesk {
-    if isInUse, let foreign = paths.first(where: { !Self.isNamed($0) }) {
-      throw CommandFailure.cannot(
-        "a baseline uses paths relative to the current folder, and '\(foreign)' is outside it")
-    }
-    var known = try known()
-    known?.leaveOut { rules.isOff($0) }
-    known?.excuseAbsence { rules.omitsWarnings(of: $0) }
-    known?.usedWith = options
+    if writeBaseline != nil { try Self.refuseForeign(paths) }
+    let known = try Self.read(baseline, for: paths, rules, options: options)
     guard let path = writeBaseline else { return BaselineDesk(known: known) }
     let file = try files.open(path, for: "--write-baseline")
     return BaselineDesk(target: (file, GraphPaths.shown(path)), options: options)
   }
 
-  private static func isNamed(_ path: String) -> Bool { path == "." || GraphPaths.below(path) != nil }
+  private static func refuseForeign(_ paths: [String]) throws {
+    guard let foreign = paths.first(where: { $0 != "." && GraphPaths.below($0) == nil }) else { return }
+    throw CommandFailure.cannot("a baseline uses paths relative to the current folder, and '\(foreign)' is outside it")
+  }
 
-  private func known() throws -> Baseline? {
-    guard let path = baseline else { return nil }
+  /// The baseline at this path, with the other parameters of `open`; nil if there is no path.
+  static func read(_ path: String?, for paths: [String], _ rules: RuleOptions, options: Baseline.Options?) throws
+    -> Baseline?
+  {
+    guard let path else { return nil }
+    try refuseForeign(paths)
     let shown = GraphPaths.shown(path)
     do {
       var known = try Baseline.read(try InputFile.read(path, limit: Baseline.sizeLimit), file: shown)
       known.note(isThere: GraphPaths.exists)
+      known.leaveOut { rules.isOff($0) }
+      known.excuseAbsence { rules.omitsWarnings(of: $0) }
+      known.usedWith = options
       return known
     } catch let failure as InputFile.Failure {
       throw CommandFailure.cannot("cannot read the baseline '\(path)': \(failure.message)")

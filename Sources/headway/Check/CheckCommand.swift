@@ -152,7 +152,10 @@ struct CheckCommand: ParsableCommand {
     _ paths: [GraphPaths.Resolved], for form: Delivery.Form, known: Baseline?, _ limit: WorkLimit, _ line: ProgressLine,
     _ kept: [String: Checked]
   ) -> [Checked?] {
-    let options = options
+    var asked = options
+    // The format of a sharded check is chosen when its parts are merged.
+    asked.offersTolerances = form.printsEntries || shard != nil
+    let options = asked
     let crews = crews(graphs: paths.count)
     let names = FileNames(paths)
     let stopsEarly = depth.chosen == nil && baseline.writeBaseline == nil
@@ -214,7 +217,7 @@ struct CheckCommand: ParsableCommand {
     // A line stays the same when the search finds a milder run.
     var observer = FindingsObserver { found in
       let failing = found.filter { areRunsJudged && !$0.isDeclared }
-      announce(failing.map { "\($0.code.rawValue) \($0.momentHeadline ?? $0.code.headline(of: clipped($0.subject)))" })
+      announce(failing.map { "\($0.code.rawValue) \($0.steadyDamage)" })
     }
     observer.beforeSearch = { [failOn = verdict.failOn] report in
       let failing = report.problems.filter { $0.isOpen && $0.severity >= failOn && $0.scenario?.isComplete != false }

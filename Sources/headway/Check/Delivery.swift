@@ -10,6 +10,9 @@ struct Delivery {
     var format = OutputOptions.Format.text
     var detail = ReportText.Detail.short
 
+    /// True where an entry has its command to look at the run, and a tolerance to accept it. Both cost replays.
+    var printsEntries: Bool { format == .text && detail != .verdict }
+
     /// Outage limits cost further runs, so they are measured only where the report has them.
     func printsLimits(ofFailure: Bool) -> Bool {
       switch format {

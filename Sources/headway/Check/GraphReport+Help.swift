@@ -9,7 +9,7 @@ extension GraphReport {
   mutating func addTraces(
     for form: Delivery.Form, of loaded: LoadedGraph, _ options: RunOptions, pace: @escaping () -> Pace
   ) {
-    addBlames(of: loaded, options, pace: pace)
+    addBlames(of: loaded, options, shortensCommands: form.printsEntries, pace: pace)
     // The violations of sections are traced when they are confirmed on the whole design.
     guard search?.sections == nil, var tracer = FailureTracer(loaded, options) else { return }
     switch (form.format, form.detail) {
@@ -37,7 +37,9 @@ extension GraphReport {
     case (.json, .short), (.json, .verdict), (.concise, _), (.gitlab, _), (.text, .verdict): return
     case (.text, .short):
       rest = Lab.advise(onCheck: &self, of: loaded, options.run, only: printedRuns(withAdvice: true), pace: pace)
-    case (.text, .full), (.json, .full), (.sarif, _), (.junit, _), (.github, _), (.markdown, _):
+    case (.json, .full):
+      rest = Lab.advise(onCheck: &self, of: loaded, options.run, notesOtherEndings: true, pace: pace)
+    case (.text, .full), (.sarif, _), (.junit, _), (.github, _), (.markdown, _):
       rest = Lab.advise(onCheck: &self, of: loaded, options.run, pace: pace)
     }
     // Only the user knows the real setting, so no edit is said to make such a check pass.
@@ -45,6 +47,6 @@ extension GraphReport {
     if !failsOnDefault, delivery.format == .text || delivery.format == .sarif && loaded.isPatchQuotable {
       lookForFix(of: loaded, options, failOn: failOn, within: rest, pace: pace)
     }
-    if delivery.format == .text { offerTolerances(of: loaded, options, pace: pace) }
+    if delivery.printsEntries { offerTolerances(of: loaded, options, pace: pace) }
   }
 }

@@ -1,7 +1,6 @@
 import ArgumentParser
 import Checking
 import DesignRules
-import Documents
 import LabEngine
 import Reporting
 import Results
@@ -44,11 +43,11 @@ struct MergeCommand: ParsableCommand {
     var files = TakenFiles(reading: paths)
     let delivery = try Delivery(output, isVerbose: detail.verbose, sparing: &files)
     var saving = try SavedRuns(folder: save, sparing: files)
-    let parts = try all()
+    let parts = try PartSet.read(paths)
     var report = Report(
       command: .check, seed: parts.order.seed, logs: parts.order.logs, failOn: parts.order.failOn,
       isComplete: parts.isComplete)
-    let rules = RuleArguments.options(of: parts.order.rules.compactMap(RuleArguments.Regrading.init))
+    let rules = parts.rules
     var options = parts.order.options
     (options.rules, report.rulesOff) = (rules, rules.off)
     for position in parts.order.designs.indices {
@@ -56,7 +55,9 @@ struct MergeCommand: ParsableCommand {
         report.isComplete = false
         break
       }
-      guard let (joined, loaded) = try design(at: position, of: parts) else { continue }
+      guard let (joined, loaded) = try PartSet.explainingFailures(of: { try parts.design(at: position) }) else {
+        continue
+      }
       var graph = joined
       if let loaded {
         parts.order.baseline?.markKnown(in: &graph)
@@ -83,34 +84,5 @@ struct MergeCommand: ParsableCommand {
     try delivery.deliver(report)
     if Interruption.signal == nil, let trouble = saving.trouble { throw trouble }
     try report.conclude(exitZero: exitZero)
-  }
-
-  private func all() throws -> PartSet {
-    let files = try paths.map(read)
-    do {
-      return try PartSet(files)
-    } catch {
-      throw CommandFailure.cannot(error.message)
-    }
-  }
-
-  private func read(_ path: String) throws -> PartFile {
-    do {
-      return try PartFile(InputFile.read(path, limit: PartFile.sizeLimit), name: GraphPaths.shown(path))
-    } catch let failure as InputFile.Failure {
-      throw CommandFailure.unreadable(path, failure)
-    } catch let failure as JSONError {
-      throw CommandFailure.invalid("shard result", in: GraphPaths.shown(path), failure)
-    }
-  }
-
-  private func design(at position: Int, of parts: PartSet) throws -> (GraphReport, LoadedGraph?)? {
-    do {
-      return try parts.design(at: position)
-    } catch let failure as PartSet.Incoherent {
-      throw CommandFailure.cannot(failure.message)
-    } catch let failure as JSONError {
-      throw CommandFailure.invalid("shard result", in: "a part", failure)
-    }
   }
 }

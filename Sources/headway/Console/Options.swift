@@ -114,10 +114,16 @@ enum SearchBudget: Equatable {
 }
 
 extension ForcedChoices {
+  static var help: ArgumentHelp {
+    ArgumentHelp(
+      "Force random choices: branches by name and in order, or choice=option pairs, both numbered from 1.",
+      valueName: "1=2,4=1")
+  }
+
   @Sendable static func argument(_ text: String) throws -> ForcedChoices {
     guard let choices = ForcedChoices(text) else {
       throw ValidationError(
-        "`\(text)` is not a list of choice=option numbers, such as `1=2,4=1`, with each choice once.")
+        "`\(text)` is not a list of branches, or of choice=option numbers such as `1=2,4=1`, with each choice once.")
     }
     return choices
   }

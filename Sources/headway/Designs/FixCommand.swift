@@ -2,10 +2,13 @@ import ArgumentParser
 import Checking
 import Glibc
 import LabEngine
+import Primitives
+import ProgressGraph
 import Remedies
 import Reporting
 import Results
 import Synchronization
+import Text
 
 /// `headway fix`: searches for edits that make a design pass its check.
 struct FixCommand: ParsableCommand {
@@ -18,12 +21,18 @@ struct FixCommand: ParsableCommand {
         headway fix shop.yaml --explain                what each remedy does to coupling
         headway fix shop.yaml --apply 1                writes the first, keeping comments and style
         headway fix shop.yaml --interactive            asks about each part of the first
+        headway fix shop.yaml --entry 3                only the third entry of `headway check`
+        headway fix shop.yaml --entry shop.yaml:46     only the entry at that line
         headway fix template.yaml --fail-on warning    edits headway.yaml, and says what to deploy
 
       Each remedy has passed `headway check`, and needs each of its changes to pass, or to add no harm. If there \
       is none, the best partial remedy is shown with the problems that it leaves. Nothing is written without --apply \
       or --interactive. Exit code 0: the design passes its check, or a complete remedy was found. 1: none was found. \
       3: the check of the original design did not finish.
+
+      With --entry, the other entries may stay, but the edit must add no error and make no failure worse. Without \
+      such an edit, the report has the pattern to apply. Give the same options as to `check`, to get the same numbers. \
+      --budget begins after that check. Exit code 0: a verified edit ends the entry. 1: none does.
       """)
 
   @Argument(help: ArgumentHelp("The graph file, or an infrastructure file.", valueName: "graph"), completion: .file())
@@ -52,6 +61,7 @@ struct FixCommand: ParsableCommand {
     transform: WholeNumber.within(1...256))
   var jobs: Int?
 
+  @OptionGroup(title: "One entry") var one: EntryArguments
   @OptionGroup(title: "Simulation") var engine: EngineOptions
   @OptionGroup(title: "Rules") var rules: RuleArguments
   @OptionGroup(title: "Output") var output: DataOptions
@@ -60,14 +70,21 @@ struct FixCommand: ParsableCommand {
     if interactive, output.format == .json || output.place.output != nil {
       throw ValidationError("`--interactive` asks on the terminal, and takes no `--format json` or `--output`.")
     }
+    if interactive, one.entry != nil {
+      throw ValidationError("The edits against an `--entry` belong together; write them with `--apply 1`.")
+    }
+    let hasOwnCheck = one.depth != nil || one.baseline != nil || failOn != .error || !rules.rule.isEmpty
+    if !one.from.isEmpty, hasOwnCheck || engine.run != RunOptions() {
+      throw ValidationError("`--from` takes the options of the check from its parts.")
+    }
   }
 
   func run() throws {
     try rules.refuseMistakes()
-    var files = TakenFiles(reading: [path, GraphPaths.folder(of: path) + Lab.overlayName])
+    var files = TakenFiles(reading: [path, GraphPaths.folder(of: path) + Lab.overlayName] + one.inputs)
     let delivery = try Delivery(to: output.place, sparing: &files)
     let loaded = try RunRequest(graph: path, engine.run, colour: output.place.color).loaded
-    let plan = search(loaded)
+    let plan = try one.entry.map { try search(loaded, for: $0) } ?? search(loaded)
     guard plan.verdict != .error else {
       throw CommandFailure.cannot("'\(path)' cannot be checked; `headway check \(quotedPath(path))` says why")
     }
@@ -83,14 +100,18 @@ struct FixCommand: ParsableCommand {
         "the time ran out, so the numbers may not be those that you saw; repeat it with `--budget \(plan.runs + 1)`")
     }
     if let chosen { try plan.offers[chosen].write(beside: path) }
-    let linted = Lab.lint(loaded, rules.options)
+    let linted = Lab.lint(loaded, plan.request.rules)
     try delivery.deliver(
       output.format == .json
         ? FixJSON.bytes(of: plan, linted: linted, applied: chosen)
         : FixText.bytes(
-          of: plan, linted: linted, command: command(for: plan), applied: chosen, explains: explain,
+          of: plan, linted: linted, command: command(for: plan), budget: endedBudget, applied: chosen,
+          explains: explain,
           style: delivery.style))
     if let signal = Interruption.signal { throw CommandFailure.verdict(128 + signal) }
+    if output.format == .json, !output.place.quiet, let words = plan.stopWords(budget: endedBudget) {
+      Console.message("note: " + words)
+    }
     if let apply, chosen == nil, !plan.offers.isEmpty {
       throw CommandFailure(message: "there is no remedy \(apply), so nothing was written", status: 64)
     }
@@ -98,6 +119,12 @@ struct FixCommand: ParsableCommand {
   }
 
   private var crew: Workers { Workers(jobs: jobs ?? Workers.processors) }
+
+  private var previewStyle: TextStyle { Console.style(of: STDERR_FILENO, colour: output.place.color) }
+
+  private func summary(of plan: FixPlan) -> String {
+    "tried \(counted(plan.drafts, "design")) in \(counted(plan.runs, "run"))"
+  }
 
   private func search(_ loaded: LoadedGraph) -> FixPlan {
     var request = FixRequest(run: engine.run, rules: rules.options)
@@ -116,19 +143,51 @@ struct FixCommand: ParsableCommand {
       let isFirst = plan.fixes.first?.after == fix.after
       guard !fix.changes.isEmpty else { return }
       if isFirst, apply == nil, !interactive {
-        line.announce(
-          page: FixText.preview(of: fix, in: plan, style: Console.style(of: STDERR_FILENO, colour: output.place.color)))
+        line.announce(page: FixText.preview(of: fix, in: plan, style: previewStyle))
       } else {
         line.announce(["verified: \(fix.sizeWords): \(fix.title)"])
       }
     }
-    line.finish("tried \(plan.drafts) designs in \(plan.runs) runs")
+    line.finish(summary(of: plan))
     return plan
+  }
+
+  private func search(_ loaded: LoadedGraph, for selector: EntrySelector) throws -> FixPlan {
+    let line = ProgressLine(isSilent: output.place.quiet)
+    defer { line.erase() }
+    let check = try one.check(loaded, at: path, engine.run, rules, failOn: failOn, crew: crew, line)
+    let number: Int
+    do { number = try selector.number(in: check.report) } catch {
+      throw CommandFailure(message: error.message, status: 64)
+    }
+    var request = FixRequest(run: check.options.run, rules: check.options.rules ?? rules.options)
+    (request.failOn, request.savedRuns) = (check.failOn, Regressions.runs(beside: .file(path: path)))
+    let limit = WorkLimit(budget)
+    let pace: @Sendable (Int) -> Pace = { runs in
+      line.update("trying edits against entry \(number): \(runs) runs")
+      return limit.allowsMore(with: runs) ? .goOn : .stop
+    }
+    let plan = EntrySearch.plan(
+      forEntry: number, in: check.report, of: loaded, check.options, request, crew: crew, pace: pace
+    ) { fix, plan in
+      line.announce(page: FixText.preview(of: fix, in: plan, style: previewStyle))
+    }
+    line.finish(summary(of: plan))
+    return plan
+  }
+
+  /// Nil after a signal, which is then what has stopped the search.
+  private var endedBudget: String? {
+    guard Interruption.signal == nil else { return nil }
+    switch budget {
+    case .states(let runs): return counted(runs, "run")
+    case .milliseconds(let length): return SimDuration.milliseconds(length).written
+    }
   }
 
   /// The command line that repeats this search, with every option that affects the numbering of remedies.
   private func command(for plan: FixPlan) -> String {
-    var words = ["headway", "fix", pathArgument(path)]
+    var words = ["headway", "fix", pathArgument(path)] + one.words
     if failOn != .error { words += ["--fail-on", failOn.rawValue] }
     if engine.seed != 1 { words += ["--seed", String(engine.seed)] }
     if engine.logs != .replicated { words += ["--logs", engine.logs.rawValue] }

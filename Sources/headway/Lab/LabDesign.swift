@@ -28,6 +28,7 @@ struct LabDesign: Sendable {
     // The lab runs a failure again when it is opened.
     checking.isTraced = false
     checking.isFinal = true
+    checking.offersTolerances = true
     checking.depth = DepthOption.ofProject ?? .full
     checking.firstSites = Set(suspects.compactMap(\.site))
     var report = Lab.check(
@@ -36,7 +37,8 @@ struct LabDesign: Sendable {
     ) { status in
       work.pace("checking: \(status.words)")
     }
-    if !report.labProblems.contains(where: { $0.severity == .error }) {
+    report.addBlames(of: loaded, options) { work.pace("checking: the cause of each failure") }
+    if !report.provenProblems.contains(where: { $0.severity == .error }) {
       report.measureLimits(of: loaded, options) { work.pace("checking: outage limits") }
     }
     report.tryDefaultsAfterPass(of: loaded, checking, known: nil, crew: SideWork.crew) {

@@ -31,7 +31,7 @@ extension LabLoop {
   ) {
     // A lesson asks about the run that it has set up.
     let searches = room == nil && session.graph.logAlone == nil
-    let suspects = [checked, setAside?.checked].flatMap { $0?.report.labProblems.compactMap(\.run) ?? [] }
+    let suspects = [checked, setAside?.checked].flatMap { $0?.report.provenProblems.compactMap(\.run) ?? [] }
     let isChosen = !state.showsFoundRun && !session.isOnStandardRun
     let departure = state.departure
     begin(words) { [session, options = design.options] work in

@@ -73,7 +73,7 @@ extension LabLoop {
       state.notice = "the edited design cannot repeat the run that was shown"
       return
     }
-    let failures = session.ending.failures.map(\.plainWords)
+    let failures = session.ending.failures.map(\.damage.unquoted)
     state.notice =
       session.history.isCut
       ? "this run is now cut off at a limit"

@@ -82,7 +82,7 @@ extension LabLoop {
 
   func showFinding(_ position: Int) {
     guard let violation = state.problems.violations.dropFirst(position).first,
-      let plan = Lab.plan(of: violation, in: design.loaded)
+      let plan = Lab.plan(of: violation.shrunk, in: design.loaded)
     else { return handle(.failed("cannot parse the faults of this finding")) }
     show(plan, finding: .anomaly(violation.code, subject: violation.subject))
   }

@@ -23,7 +23,9 @@ extension LabLoop {
 
   func fixProblem(at position: Int?) {
     guard !state.isInChallenge else { return handle(.failed("in a challenge, the fix is yours to find")) }
-    guard let (faults, report) = checked, let problem = report.labProblems.chosen(at: position) else { return }
+    guard let (faults, report) = checked, let problem = report.labEntries.chosen(at: position)?.problems[0] else {
+      return
+    }
     guard faults == 1 else {
       return handle(.failed("fixes are verified under single faults, and this check tried pairs"))
     }

@@ -32,11 +32,7 @@ enum LabOptions {
 
     @OptionGroup var requests: RequestOptions
 
-    @Option(
-      help: ArgumentHelp(
-        "Force random choices of the run, as choice=option pairs, both numbered from 1.",
-        valueName: "1=2,4=1"),
-      transform: ForcedChoices.argument)
+    @Option(help: ForcedChoices.help, transform: ForcedChoices.argument)
     var choose: ForcedChoices = .none
 
     @OptionGroup var changes: ChangeOptions

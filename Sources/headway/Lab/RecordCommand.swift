@@ -159,6 +159,7 @@ struct RecordCommand: ParsableCommand {
       var report = Lab.check(request.loaded, options, crew: SideWork.crew) { _ in
         Interruption.signal == nil ? .goOn : .stop
       }
+      report.addBlames(of: request.loaded, request.options) { Interruption.signal == nil ? .goOn : .stop }
       report.tryDefaultsAfterPass(of: request.loaded, options, known: nil, crew: SideWork.crew) {
         Interruption.signal == nil ? .goOn : .stop
       }

@@ -34,6 +34,7 @@ extension ForcedChoices.ResponseTime {
 
 extension RunPlan {
   func applying(_ option: RequestOptions, in graph: Graph) throws(CommandFailure) -> RunPlan {
+    try require(choices.branches, among: graph.choosableNames, "branch or answer")
     var plan = try sharing(option.same, startingAt: option.start, in: graph)
     for time in option.takes { try plan.answer(after: time, in: graph) }
     return plan

@@ -124,12 +124,12 @@ import Testing
     #expect(run.status == 0 && run.output.contains(/export-watchdog +sets export .* to queued/), "\(run.output)")
   }
 
-  @Test func `twelve nodes with fourteen problems pass after at most 60 keys, on an idle machine`() throws {
+  @Test func `twelve nodes with ten problems pass after at most 60 keys, on an idle machine`() throws {
     let design = try #require(TextFile.read(Repository.path("Tests/Fixtures/parcels/first-fail.yaml")))
     try folder.write("parcels.yaml", design)
     let user = try User(["lab", "parcels.yaml", "--step", "0"], in: folder)
     try user.lab.wait(for: "W edit")
-    try user.press("W", until: "problems: 14")
+    try user.press("W", until: "problems: 10")
     try user.fixAll()
     #expect(try user.keys <= 60 && verdict(of: "parcels.yaml") == "PASS")
     let text = try folder.text("parcels.yaml")
@@ -175,14 +175,16 @@ import Testing
   @Test func `a remedy is accepted in parts`() throws {
     try folder.write("naive.yaml", String(Designs.naive.split(separator: "scenarios:")[0]))
     let user = try User(["lab", "naive.yaml", "--step", "0"], in: folder)
-    try user.lab.wait(for: "charge twice")
+    try user.lab.wait(for: "charge happens twice")
     try user.press("9", until: "Fix, line")
     try user.lab.settleWholly()
     // The list grows while the search runs, so another problem may already stand above it.
-    if !user.lab.screen.text.contains("Why was charge") { try user.press("\u{1B}OB", until: "Why was charge") }
+    if !user.lab.screen.text.contains("pay performs charge again") {
+      try user.press("\u{1B}OB", until: "pay performs charge again")
+    }
     try user.press("e", until: "every single fault with")
     user.lab.type("\u{1B}OB")
-    try user.press("p", until: "fixes: charge twice")
+    try user.press("p", until: "fixes: charge happens twice")
     try user.press("\r", until: "(accepted)")
     #expect(user.lab.screen.text.contains("+1 edit"))
   }

@@ -83,7 +83,7 @@ import Testing
     let lab = try open()
     try lab.show("Enter try the fix")
     try lab.show("2 problems, 1 with this fix", "recognizes the repeat", "+ key", "was: ", after: "\r")
-    try lab.show("Why was", "Tab with the fix", after: "\t")
+    try lab.show("happens twice if", "Tab with the fix", after: "\t")
     try lab.show("Enter try the fix", after: "\u{1B}")
     try lab.show("with this fix", after: "\r")
     lab.type("qq")

@@ -47,7 +47,7 @@ import Testing
     let terminal = try PseudoTerminal([], in: folder.url, environment: ["TMPDIR": folder.url.path])
     try terminal.wait(for: "> See a card charged twice")
     for _ in 0..<2 {
-      try terminal.press("\r", until: "Why was charge done twice?")
+      try terminal.press("\r", until: "charge happens twice if shop calls pay again")
       for _ in 0..<2 {
         terminal.type("\r")
         try terminal.settleWholly()

@@ -94,7 +94,7 @@ import Testing
 
   @Test func aChosenScenarioIsKept() throws {
     let lab = try checkout(["--scenario", "payment-dies-after-charging"], until: "Why ")
-    lab.expect("pay crashes", "charged twice", not: "requests come in")
+    lab.expect("pay crashes", "charged happens twice", not: "requests come in")
   }
 
   @Test func designsWithOtherNodesAreNotCalledAlike() throws {

@@ -15,7 +15,7 @@ import Testing
     terminal.type("v")
     try terminal.wait(for: "Enter choose")
     terminal.type("1")
-    try terminal.wait(for: "Why ")
+    try terminal.wait(for: "│ 1. ")
     try terminal.wait(for: "✗")
     terminal.type("R")
     try terminal.wait(for: "save it as a regression")

@@ -28,7 +28,7 @@ import Testing
 
   @Test func threeKeysTellWhyAPaymentIsChargedTwice() throws {
     let lab = try lab([], 80, 24)
-    try lab.press("v", until: "1  ✗ charge twice")
+    try lab.press("v", until: "1  ✗ charge happens twice")
     try lab.press("1", until: "charge ×2")
     try lab.wait(for: "key: order_id")
     lab.expect("1. pay performs charge", "2. shop crashes", "(timeout: 1s)", "(retry: 2)", "performs charge again")
@@ -97,7 +97,7 @@ import Testing
 
   @Test func panesAppearWhenTheyAreAskedFor() throws {
     let lab = try lab(Self.dies, 200, 60)
-    lab.expect("9 problems", "✗ charge twice", not: "s hold", "Inspector", "Replicas", "in flight")
+    lab.expect("9 problems", "✗ charge happens twice", not: "s hold", "Inspector", "Replicas", "in flight")
     try lab.press(Self.right, until: "Inspector ─ shop")
     lab.expect("call stock, 1s", not: "inbox")
     try lab.press("G", until: "e explain")

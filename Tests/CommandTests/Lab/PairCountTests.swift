@@ -66,6 +66,6 @@ import Testing
     let crashed = try frame(of: names, ["--fault", "{crash: pay, after: work}", "--step", "332"])
     #expect(crashed.ranges(of: "0 doubled").count == 2 && !crashed.contains(/twice|×2/), "\(crashed)")
     let chosen = try frame(of: names)
-    #expect(chosen.contains("; email twice (tolerated)") && chosen.ranges(of: "twice").count == 1, "\(chosen)")
+    #expect(chosen.contains("; email happens twice (tolerated)") && chosen.ranges(of: "twice").count == 1, "\(chosen)")
   }
 }

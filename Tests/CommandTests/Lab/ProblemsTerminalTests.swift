@@ -32,7 +32,7 @@ import Testing
   @Test(arguments: Sweep.table([(160, 48), (80, 24), (60, 16)]))
   func `the first screen has the story, and Enter tries and then writes its fix`(columns: Int, rows: Int) throws {
     let lab = try open(columns: columns, rows: rows)
-    try lab.show("Enter try the fix", "Why was charge done twice?", "retry: 2", "Fix, line 3")
+    try lab.show("Enter try the fix", "charge happens twice if web calls pay again", "retry: 2", "Fix, line 3")
     try lab.show("recognizes the repeat", "key:", after: "\r")
     try lab.show("wrote shop.yaml", after: "\r")
     #expect(try Program.run(["check", "shop.yaml"], in: folder.url).status == 0)
@@ -76,7 +76,7 @@ import Testing
 
   @Test func `the crash line opens its run`() throws {
     let lab = try open(["--step", "0"])
-    try lab.show("Crash pay now, for 1s: charge twice", after: ">")
+    try lab.show("Crash pay now, for 1s: charge happens twice", after: ">")
     try lab.show("2. pay crashes", "charge ×2", after: "C")
   }
 
@@ -129,20 +129,20 @@ import Testing
     let lab = try open()
     try lab.show("Enter try the fix")
     try save(Self.keyed)
-    try lab.show("fixed: charge twice", "What does it survive?")
+    try lab.show("fixed: charge happens twice", "What does it survive?")
     try save(String(Self.keyed.dropLast(4)))
     try lab.show("error[HW002]", "3 |   pay:", "last good", "2 nodes")
     try save(Self.shop)
-    try lab.show("new: charge twice", "Why was charge done twice?")
+    try lab.show("new: charge happens twice", "1. pay performs charge")
     try save(Self.shop + "expect: {once: []}\n")
-    try lab.show("gone: charge twice")
+    try lab.show("gone: charge happens twice")
   }
 
   @Test func `a missing file has no verdict, and a renamed problem is not fixed`() throws {
     let lab = try open()
     try lab.show("Enter try the fix")
     try folder.write("shop.yaml", Self.shop.replacing("charge", with: "debit"))
-    try lab.show("gone: charge twice", "new: debit twice")
+    try lab.show("gone: charge happens twice", "new: debit happens twice")
     try FileManager.default.removeItem(atPath: folder.url.path + "/shop.yaml")
     try lab.show("last good")
     #expect(!lab.screen.lines[0].contains("problem"))

@@ -56,7 +56,7 @@ import Testing
     first.type("1gbq")
     #expect(try first.waitForExit() == 0)
     let second = try open(in: "b")
-    second.expect("Why was charge done twice?", not: "back at step")
+    second.expect("1. pay performs charge", not: "back at step")
     second.type("q")
     #expect(try second.waitForExit() == 0)
     try FileManager.default.moveItem(atPath: folder.url.path + "/a", toPath: folder.url.path + "/c")

@@ -17,6 +17,6 @@ import Testing
     let before = design(fault: "{crash: 'a,b', at: 1s}")
     #expect(try ShopVersions.changes(before, design(fault: "{at: 1s, crash: 'a,b'}")).isEmpty)
     let changes = try ShopVersions.changes(before, design(fault: "{crash: 'a, b', at: 1s}"))
-    #expect(changes.map(\.change) == ["has different faults or load"])
+    #expect(changes.map(\.change) == ["has different faults, load or branches"])
   }
 }

@@ -91,8 +91,9 @@ import Testing
     - if the node is a client or `managed`, or has work that only a fault starts, such as an `undo` or a dead letter.
 
     A finding needs no waiver if [`tolerate`](graph-file.md#expectations) covers every anomaly that it predicts, for \
-    every effect that it is about. An entry with [`under`](expectations-reference.md#accepting-a-risk) needs \
-    runs to show that. \
+    every effect that it is about. Otherwise `check` accepts it if runs show those anomalies, and each is tolerated, \
+    as when half-done work lacks only an effect that may be `LOST`. Unless an entry has \
+    [`under`](expectations-reference.md#accepting-a-risk), that takes a rule and a search that could lower the error. \
     These rules are about structure, and always need one: \
     \(codes { $0.cause == nil }).
     """

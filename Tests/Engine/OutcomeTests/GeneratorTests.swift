@@ -8,8 +8,8 @@ import Testing
 /// Method: the keys in the designs and faults of the full sweep are compared with the schema. Nothing is run.
 @Suite struct GeneratorTests {
   @Test func `random runs use every key that affects a run`() throws {
-    // An overlay is converted to the other keys before it runs.
-    var unused = SchemaKeys.all.subtracting(["a graph: from", "a graph: parameters"])
+    // An overlay is converted to the other keys before it runs. A scenario's `choose` picks a run that seeds draw too.
+    var unused = SchemaKeys.all.subtracting(["a graph: from", "a graph: parameters", "a scenario: choose"])
     #expect(unused.isSuperset(of: ["`call`: on_error", "a fault: grace", "a reader: batch"]))
     for seed in 0..<UInt64(5_000) where !unused.isEmpty {
       let faults = unused.contains { $0.hasPrefix("a fault") } ? try RandomRun(seed: seed).plan.faults : []

@@ -1,5 +1,8 @@
+import Checking
 import EngineTesting
+import LabEngine
 import ProgressGraph
+import Results
 import Testing
 
 /// Tests/Engine/OutcomeTests/README.md#half-done-work.
@@ -29,6 +32,16 @@ import Testing
       let run = try JudgedRun(Self.design(first + steps), "{crash: shop, before: gap, restart: 1s}")
       #expect(run.outcome.contains(.partial) == isPartial, "\(first)")
     }
+  }
+
+  @Test(arguments: [["near", "far"], ["far", "near"]], [true, false])
+  func `a poisoned call whose error is ignored is not owed`(turns: [String], isReversed: Bool) throws {
+    let branches = ["near: [{effect: pack}]", "far: [{call: depot, on_error: ignore}]"]
+    let loop = "{loop: 2, choose: {\((isReversed ? branches.reversed() : branches).joined(separator: ", "))}}"
+    let scenario = "{choose: [\(turns.joined(separator: ", "))], faults: [{poison: shop/depot}], effects: {pack: 1}}"
+    let loaded = try graph(Self.design(Self.lookup + loop) + "\nscenarios: {one: \(scenario)}").loaded
+    let run = try #require(Lab.check(loaded, CheckOptions(faults: 0)).scenarios.first)
+    #expect(run.unstruck.isEmpty && run.mismatches.isEmpty && !run.outcome.contains(.partial))
   }
 
   @Test(arguments: [true, false])

@@ -145,6 +145,34 @@ import Testing
     #expect(found.map(\.sentence) == ["`web` gets at most a receipt in place of the answer of `shop`"])
   }
 
+  @Test(arguments: [("retry: 1", "retry: 1, exhausted: pause"), ("retry: 1", "retry: forever")])
+  func `work that times out by itself is not parked, or retried without end`(old: String, new: String) throws {
+    let text = """
+      nodes:
+        web: {kind: client, do: [{call: run}]}
+        run:
+          work: durable
+          attempts: server
+          do: [{reply: ok}, {do: [{compute: think, takes: 2m}], timeout: 1m, retry: 1}, {effect: mail}]
+      """
+    #expect(try changes(of: text, replacing: old, with: new).contains(.parksWork))
+  }
+
+  @Test func `a record that its consumer refuses may be parked`() throws {
+    let text = ledger("{fail: Malformed}").replacing("dlq: true, redrive: bank", with: "max_deliveries: 2")
+    #expect(try changes(of: text, replacing: "max_deliveries: 2", with: "max_deliveries: 2, dlq: true").isEmpty)
+  }
+
+  @Test func `a request that went well may not fail`() throws {
+    let text = """
+      nodes:
+        web: {kind: client, do: [{call: shop, timeout: 9s}]}
+        shop: {do: [{effect: mail}, {compute: render, takes: 2s}, {call: audit, on_error: ignore}]}
+        audit: {do: [{fail: Closed}]}
+      """
+    #expect(try changes(of: text, replacing: ", on_error: ignore", with: "").contains(.failsWork(caller: "web")))
+  }
+
   @Test func `a comparison that was stopped rules the edit out`() throws {
     let original = try #require(load(shop).graph)
     let edited = try #require(Draft(load(shop.replacing("{write: seat}", with: "{write: seat, key: id}"))))

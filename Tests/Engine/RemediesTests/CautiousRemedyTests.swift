@@ -534,7 +534,7 @@ import Testing
     let requests = check(load(edited)).scenarios.flatMap(\.requests)
     #expect(requests.map { $0.result == .done && $0.told != .ok } == [isLate])
     #expect(edited.contains("show the request as pending") == isLate)
-    #expect(proposal.contains { $0.assumption?.contains("treat a timeout as pending") == true } == isLate)
+    #expect(proposal.contains { $0.assumption?.claim.contains("treat a timeout as pending") == true } == isLate)
   }
 
   @Test(arguments: [
@@ -588,7 +588,7 @@ import Testing
         courses: {do: [{write: listing, key: video_id}]}
       """
     let proposer = Proposer(try #require(Draft(load(design))), about: ["encoder"])
-    let undos = proposer.undos.joined().filter { $0.assumption == "`renditions` can be taken back" }
+    let undos = proposer.undos.joined().filter { $0.assumption?.claim == "`renditions` can be taken back" }
     #expect(!undos.isEmpty && undos.allSatisfy { $0.isLastResort == isLast })
     #expect(proposer.forwardRecoveries.isEmpty != isLast)
   }

@@ -99,7 +99,7 @@ import Testing
     ("pulsar", "kind: service", "backoff", "[1m]", "`negativeAckRedeliveryDelay`"),
     ("rabbitmq", "kind: service", "backoff", "[1m]", "`delayed-retry-min`"),
   ])
-  func `a setting is named for whoever reads`(
+  func `a setting is named for the consumer`(
     product: String, reader: String, key: String, value: String, name: String
   ) throws {
     let found = words(key, value, on: .channel("jobs"), in: try design(product, reader: reader))

@@ -68,7 +68,7 @@ import Testing
 
   @Test func `a claim about another system is an assumption`() throws {
     let undo = try #require(changes(of: .undo, at: "trip", in: design("trip")).first { $0.subject == "trip -> mailer" })
-    #expect(undo.assumption == "`confirmation_email` can be taken back" && undo.isLastResort)
+    #expect(undo.assumption?.claim == "`confirmation_email` can be taken back" && undo.isLastResort)
     let idempotent = try changes(of: .idempotent, at: "wallet", in: design("wallet"))
     #expect(idempotent.assumptions == ["the receiver of `receipt` drops a repeat by the id of the request"])
   }

@@ -252,6 +252,11 @@ import Tracing
     #expect(try design.run(isMended: true).outcome == design.leaves)
   }
 
+  @Test func `a run without an edit gets the usual remedy`() {
+    let sentence = Advice(remaining: [FailureID(.ooo, "price")], obstacle: .unrepeatable).sentence
+    #expect(sentence.contains("The usual remedy: order by `key`") && sentence.hasSuffix("`headway explain OOO`)."))
+  }
+
   @Test func whereNoSettingHelpsTheReasonIsTold() throws {
     let parked = Case.worker("", "kind: queue, dlq: true", fault: "{poison: worker/mail}")
     #expect(
@@ -301,6 +306,23 @@ import Tracing
   @Test func nothingIsNamedThatWasNotTried() throws {
     #expect(try Self.doubled.run(pace: .stop).advice == nil)
     #expect(try Self.doubled.run(steps: 400_000).advice == Advice(remaining: [.init(.dup, "mail")], obstacle: .budget))
+  }
+
+  @Test func `other failures are replayed under an edit only on request`() {
+    let text = """
+      nodes:
+        web: {kind: client, do: [{call: shop, retry: 1}]}
+        shop: {do: [{choose: {small: [{effect: mail}], large: [{write: note, key: id}]}}]}
+      expect: {at_most_once: [mail], all_or_none: []}
+      """
+    let (loaded, options) = (Lab.load(Array(text.utf8), file: "test.yaml"), RunOptions(logs: .ideal))
+    let checked = Lab.check(loaded, CheckOptions(run: options))
+    let endsOthers = [false, true].map { isAsked in
+      var graph = checked
+      Lab.advise(onCheck: &graph, of: loaded, options, notesOtherEndings: isAsked)
+      return graph.search?.violations.contains { $0.advice?.alsoEnds.isEmpty == false }
+    }
+    #expect(endsOthers == [false, true])
   }
 
   @Test func everyFormatOfACheckHasTheAdvice() {

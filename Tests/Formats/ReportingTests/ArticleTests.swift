@@ -70,6 +70,7 @@ import Tracing
     "reliable trigger": ([], .leaseExpired), "result": ([], .gaveUp), "reliable RPC": ([], .retrying),
     "row": ([.dup, .stale], .overwrote), "tolerance": ([.dup], .duplicated), "unlocks": ([.parked, .stuck], .locked),
     "work unit": ([], .retrying), "zombie": ([], .lockExpired), "sweep": ([], .scanned), "transaction": ([], .crashed),
+    "conditional write": ([], .writeRefused),
   ]
 
   @Test(arguments: Sweep.table(Article.written(.term).map(\.code), small: 21))
@@ -90,7 +91,8 @@ import Tracing
 
   @Test func `the patterns show a design without them`() {
     let expected = [
-      "choreography", "compensation", "dead-letter queue", "durable", "fencing", "idempotent", "inbox", "journal",
+      "choreography", "compensation", "conditional write", "dead-letter queue", "durable", "fencing", "idempotent",
+      "inbox", "journal",
       "lease", "orchestration", "outbox", "progressable work", "redrive", "reliable RPC", "reliable progress",
       "reliable trigger", "sweep", "tolerance", "transaction",
     ]

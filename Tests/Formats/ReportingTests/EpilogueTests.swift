@@ -40,7 +40,7 @@ import Testing
         `charge` happened twice for order-1 (DUP, step 9). Caused by one fault: {crash: pay, after: work} \
         (pay at step 4, 0.012s). Broken expectation: `once charge`. What would help in this run: \
         make repeats harmless (a `key` \
-        on step `charge` of `pay`).
+        on step `charge` of `pay`). Safe.
         """)
   }
 

@@ -17,7 +17,8 @@ import Tracing
     #expect(
       text(ReportGitHub.bytes(of: Sample.check())) == """
         ::error file=Graphs/naive.yaml,line=11,col=15,endColumn=29,title=DUP::`charge` happened twice for order-1; \
-        `once charge` does not hold (with one short fault)%0Ahelp: make repeats harmless (a `key` on step `charge` of `pay`)
+        `once charge` does not hold (with one short fault)%0Ahelp: make repeats harmless (a `key` on step `charge` of \
+        `pay`). Safe
         ::error file=Graphs/naive.yaml,title=BUDGET::availability is 0.995, its limit 0.999
         ::warning file=Graphs/naive.yaml,line=3,col=5,endColumn=8,title=HW030::nothing triggers 'crm'%0Ahelp: give it a \
         `trigger`

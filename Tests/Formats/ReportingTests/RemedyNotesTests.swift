@@ -68,6 +68,33 @@ import Testing
     #expect(patch.linesInContext(of: old, isMove: isMove).map(\.text) == expected)
   }
 
+  @Test func `an assumption, a last resort, an engine and a change of behaviour are questions`() throws {
+    func mark(_ change: Change, _ behavior: [BehaviorChange] = []) throws -> String {
+      RemedyNotes([try remedy(change, channel: "product: sqs")], changing: behavior).mark
+    }
+    var edit = setting("lease", "2m")
+    #expect(try mark(edit) == "safe")
+    #expect(try mark(edit.costing(.lastResort)).hasPrefix("ask first: is a last resort acceptable"))
+    #expect(try mark(Change(.durable, "worker", [])) == "ask first: can you run a workflow engine for `worker`?")
+    let answer = BehaviorChange.changesAnswer(caller: "web", before: "an error", after: "ok")
+    #expect(try mark(edit, [answer]) == "ask first: is it acceptable that `web` gets ok in place of an error?")
+    edit.assumption = .oneOperation(per: "account_id")
+    #expect(try mark(edit) == "ask first: is `account_id` one operation?")
+  }
+
+  @Test(arguments: Blame.Kind.allCases)
+  func `each usual remedy can be looked up`(kind: Blame.Kind) {
+    let conditions: [Blame.Condition] = [
+      .faults, .interrupted(isBeforeWrite: true), .interrupted(isBeforeWrite: false), .givesUp(on: "pay"),
+    ]
+    let patterns = conditions.flatMap { condition in
+      let blame = Blame(Blame.ID(kind), if: condition, at: nil)
+      return AnomalyCode.allCases.map { UsualRemedy(for: blame, against: $0).patterns }
+    }
+    #expect(!patterns.contains([]))
+    for word in Set(patterns.joined()).sorted() { #expect(Article.find(word) != nil, "\(word)") }
+  }
+
   @Test func `the price is none only if it was measured, and nothing else is known`() throws {
     let change = BehaviorChange.changesAnswer(caller: "web", before: "an error", after: "ok")
     let edits = [setting("max_deliveries", "20", .deliveries), setting("dlq", "true", .deadLetters)]

@@ -23,7 +23,7 @@ import Tracing
         search       212 runs with 1 fault each, 9310 states, complete
         budget       availability: 0.995, limit 0.999, exceeded
         broken       once charge, once email
-        known        email lost, by the `outcome` of a scenario
+        known        `email` loses work, by the `outcome` of a scenario
         also seen    ORPHAN in 3 runs, without failing the check
         not checked  the design rules
         checked      the file, 1 budget, 2 scenarios and 212 runs with 1 fault each (seed 1)
@@ -42,7 +42,7 @@ import Tracing
             |               ^^^^^^^^^^^^^^
             = seen:  reached in 9 steps (seed 1): {crash: pay, after: work}
             = again: headway run Graphs/naive.yaml --fault '{crash: pay, after: work}'
-            = fix:   make repeats harmless (a `key` on step `charge` of `pay`)
+            = fix:   make repeats harmless (a `key` on step `charge` of `pay`). Safe
 
           step     time    who  what
              1   0.000s    web  starts order-1
@@ -78,7 +78,7 @@ import Tracing
         by one fault: {crash: pay, after: work} (pay at step 4,
         0.012s). The file declares exactly this outcome. What would
         help in this run: make repeats harmless (a `key` on step
-        `charge` of `pay`).
+        `charge` of `pay`). Safe.
 
         KNOWN  2 known failures (DUP ORPHAN), 57 steps, state 00abcdef01234567
 

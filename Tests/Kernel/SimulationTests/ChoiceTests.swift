@@ -87,6 +87,6 @@ import Testing
     #expect(choices[4] == nil && choices.text == "1=2")
   }
 
-  @Test(arguments: ["1", "1=", "=1", "0=1", "1=0", "-1=1", "1=-1", "1=1=1", "1=1 1=2", "x=1"])
+  @Test(arguments: ["1=", "=1", "0=1", "1=0", "-1=1", "1=-1", "1=1=1", "1=1 1=2", "x=1"])
   func `what says nothing about a choice is refused`(text: String) { #expect(ForcedChoices(text) == nil) }
 }

@@ -77,15 +77,64 @@ import Testing
     let report = Lab.check(Lab.load(Array(design.utf8), file: "shop.yaml"), CheckOptions(rules: RuleOptions()))
     var list = ProblemList()
     list.show(report)
-    #expect(list.rows.filter { $0.position != nil }.map(\.label) == ["order twice", "charge twice"])
+    #expect(list.rows.filter { $0.position != nil }.map(\.label) == ["order happens twice", "charge happens twice"])
     #expect(ProblemTally(report, faults: 1).count == "2")
+  }
+
+  /// Two readers acknowledge before their work, which is one mistake.
+  private static let readers = """
+    channels:
+      mails: &queue {kind: queue, dlq: true, redrive: ops}
+      notes: *queue
+    nodes:
+      web: {kind: client, do: [{call: shop}]}
+      shop: {work: transactional, do: [{write: order, key: id}, {send: mails}, {send: notes}]}
+      mailer: {trigger: mails, ack: before, do: [{effect: mail, key: id}]}
+      notifier: {trigger: notes, ack: before, do: [{effect: note, key: id}]}
+    expect: {once: [order, mail, note]}
+    """
+
+  private func blamed(_ design: String) -> (LoadedGraph, GraphReport) {
+    let loaded = Lab.load(Array(design.utf8), file: "design.yaml")
+    let options = RunOptions(seed: 1, logs: .ideal)
+    var report = Lab.check(loaded, CheckOptions(run: options, rules: RuleOptions()))
+    report.addBlames(of: loaded, options) { .goOn }
+    return (loaded, report)
+  }
+
+  @Test func `one mistake is one row, whose headline wraps and heads its story`() throws {
+    let (loaded, report) = blamed(Self.readers)
+    var (session, state) = try open(loaded, width: 80, height: 24)
+    _ = update(&state, .listed(report))
+    let errors = state.problems.rows.filter { $0.mark == .violated }
+    #expect(report.provenProblems.count > 1 && state.problems.tally?.errorCount == 1)
+    #expect(errors.map(\.label) == ["no mail if mailer crashes: it acknowledges before its work"])
+    state.focus = .problems
+    _ = state.open(run: .problem(0))
+    let violation = try #require(errors.first?.problem?.violation)
+    let riddle = Riddle.anomaly(violation.code, subject: violation.subject)
+    session.start(try #require(Lab.plan(of: violation.shrunk, in: loaded)))
+    session.go(to: try #require(session.step(of: riddle)))
+    _ = update(&state, .session(session.history, session.moment))
+    _ = update(&state, .found(riddle))
+    _ = update(&state, .docked(session.explainRun(riddle) { .goOn }))
+    #expect(state.text.contains(/┌ no mail ─+┐\n.*│ if mailer crashes: it acknowledges before its/), "\(state.text)")
+    #expect(state.text.contains("│ ✗ no mail if mailer ") && state.text.contains("│   crashes: it "), "\(state.text)")
+  }
+
+  @Test func `a repair of one place is neither a new problem nor the end of the other`() {
+    let before = ProblemTally(blamed(Self.readers).1, faults: 1)
+    let after = ProblemTally(blamed(Self.readers.replacing("mails, ack: before", with: "mails")).1, faults: 1)
+    let fixed = before.names(missingIn: after).map(\.headline)
+    #expect(fixed == ["no mail if mailer crashes: it acknowledges before its work"])
+    #expect(after.errorCount == 1 && after.names(missingIn: before).isEmpty)
   }
 
   @Test func `moving in the list shows each failure`() throws {
     let loaded = try load("naive-checkout")
     var (_, state) = try open(loaded)
     _ = update(&state, .listed(Lab.check(loaded, CheckOptions())))
-    #expect(state.text.contains("✗ charge twice"))
+    #expect(state.text.contains("✗ charge happens twice"))
     #expect(Checkout.press("9jjk", on: &state) == [0, 1, 2, 1].map(Command.showFinding))
   }
 

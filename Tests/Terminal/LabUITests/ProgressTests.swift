@@ -116,7 +116,7 @@ import Tracing
   @Test(arguments: [(160, 48), (120, 35), (80, 24), (60, 16), (40, 10)], [GlyphSet.unicode, .ascii])
   func `one screen says how far, what for, and what a crash costs`(size: (Int, Int), glyphs: GlyphSet) throws {
     let text = screen(try at(.did, "charge", in: session(Self.saga)), size.0, size.1, glyphs: glyphs)
-    expect("waits for pay", "Crash shop", "charge twice", in: text)
+    expect("waits for pay", "Crash shop", "charge happens twice", in: text)
   }
 
   @Test func `a crash rewinds a durable node to its journal, and a plain one to nothing`() throws {

@@ -33,7 +33,9 @@ import Tracing
   }
 
   @Test func `one list has the problems, the scenarios and the user's runs`() throws {
-    let rows = ["Problems (1)", "✗ charge twice", "Scenarios", "✓ no fault", "✓ early", "✓ the-same", "Your runs"]
+    let rows = [
+      "Problems (1)", "✗ charge happens twice", "Scenarios", "✓ no fault", "✓ early", "✓ the-same", "Your runs",
+    ]
     #expect(RunList(try open().1).rows.map(\.text) == rows + ["✗ crash-pay"])
   }
 

@@ -86,10 +86,11 @@ import Testing
     let first = try #require(state.whatIf.editedDesign)
     try finishCheck(["email"])
     try finishCheck(["order", "parcel"])
-    #expect(shows("FAIL problems: 1 (was 2)") && shows("+ email twice - order twice - parcel twice"), "\(state.text)")
+    #expect(shows("FAIL problems: 1 (was 2)"), "\(state.text)")
+    #expect(shows("+ email happens twice - order happens twice - parcel happens twice"), "\(state.text)")
     press("t2s\n")
     state.whatIf.record(Checkout.report, of: first)
-    #expect(!shows("problems:") && !shows("email twice"))
+    #expect(!shows("problems:") && !shows("email happens twice"))
   }
 
   @Test mutating func aCutCheckClaimsNothing() throws {

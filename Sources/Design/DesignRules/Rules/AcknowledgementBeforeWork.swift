@@ -35,7 +35,7 @@ enum AcknowledgementBeforeWork: Rule {
     references: [
       "Apache Kafka documentation, Message delivery semantics: https://kafka.apache.org/documentation/#semantics"
     ],
-    cause: .failure, isRefutable: true,
+    cause: .failure, blame: .earlyAck, isRefutable: true,
     anomalies: [.lost, .partial], remedies: [.acknowledgement])
 
   static func findings(in design: Design) -> [Finding] {

@@ -37,7 +37,7 @@ enum BlindRetry: Rule {
       "AWS Builders' Library, Making retries safe with idempotent APIs: "
         + "https://aws.amazon.com/builders-library/making-retries-safe-with-idempotent-APIs/"
     ],
-    cause: .repetition, isRefutable: true,
+    cause: .repetition, blame: .repetition, isRefutable: true,
     anomalies: [.dup], remedies: [.providerKeys, .fewerRetries])
 
   static func findings(in design: Design) -> [Finding] {

@@ -58,7 +58,7 @@ enum DualWrite: Rule {
       "Chris Richardson, Transactional outbox: https://microservices.io/patterns/data/transactional-outbox.html",
       "Pat Helland, Life beyond Distributed Transactions: https://queue.acm.org/detail.cfm?id=3025012",
     ],
-    cause: .splitWork, isRefutable: true,
+    cause: .splitWork, blame: .gap, isRefutable: true,
     anomalies: [.partial, .saga, .lost], remedies: [.transaction, .transactional, .durable])
 
   /// Of a handler with thousands of steps only the first ones are compared with each other.

@@ -36,7 +36,7 @@ enum EffectOutsideCheckpoint: Rule {
       "Apache Flink documentation, Fault tolerance: "
         + "https://nightlies.apache.org/flink/flink-docs-stable/docs/learn-flink/fault_tolerance/"
     ],
-    cause: .repetition, isRefutable: true,
+    cause: .repetition, blame: .replay, isRefutable: true,
     anomalies: [.dup, .state], remedies: [.key, .exactlyOnce])
 
   static func findings(in design: Design) -> [Finding] {

@@ -31,7 +31,7 @@ enum KeyPerAttempt: Rule {
       """,
     fix: "take the key from the trigger or from business data, such as the order id",
     references: ["Stripe documentation, Idempotent requests: https://docs.stripe.com/api/idempotent_requests"],
-    cause: .repetition,
+    cause: .repetition, blame: .repetition,
     anomalies: [.dup], remedies: [.key, .recorded])
 
   static func findings(in design: Design) -> [Finding] {

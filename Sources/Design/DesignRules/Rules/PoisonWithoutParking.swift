@@ -59,7 +59,7 @@ enum PoisonWithoutParking: Rule {
       "Amazon SQS, Dead-letter queues: "
         + "https://docs.aws.amazon.com/AWSSimpleQueueService/latest/SQSDeveloperGuide/sqs-dead-letter-queues.html"
     ],
-    cause: .failure,
+    cause: .failure, blame: .noDeadLetters,
     anomalies: [.stuck], remedies: [.deadLetters])
 
   static func findings(in design: Design) -> [Finding] {

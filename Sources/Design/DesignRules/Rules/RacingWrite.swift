@@ -32,7 +32,7 @@ enum RacingWrite: Rule {
     references: [
       "David Rice, Optimistic Offline Lock: https://martinfowler.com/eaaCatalog/optimisticOfflineLock.html"
     ],
-    cause: .race, isRefutable: true,
+    cause: .race, blame: .race, isRefutable: true,
     anomalies: [.stale, .dup], remedies: [.transition, .conditionalWrite, .lock, .isolation])
 
   static func findings(in design: Design) -> [Finding] {

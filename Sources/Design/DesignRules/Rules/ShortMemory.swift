@@ -41,7 +41,7 @@ enum ShortMemory: Rule {
         + "https://docs.aws.amazon.com/AWSSimpleQueueService/latest/SQSDeveloperGuide/"
         + "FIFO-queues-exactly-once-processing.html",
     ],
-    cause: .repetition,
+    cause: .forgottenKey,
     anomalies: [.dup], remedies: [.dedupWindow, .expiry, .key])
 
   static func findings(in design: Design) -> [Finding] {

@@ -57,7 +57,7 @@ enum SilentDrop: Rule {
       "AWS Lambda, Errors of asynchronous invocations: "
         + "https://docs.aws.amazon.com/lambda/latest/dg/invocation-async-error-handling.html"
     ],
-    cause: .failure,
+    cause: .failure, blame: .noDeadLetters,
     anomalies: [.lost], remedies: [.deadLetters])
 
   static func findings(in design: Design) -> [Finding] {

@@ -29,7 +29,7 @@ enum TimerInMemory: Rule {
       """,
     fix: "use `every` instead of `cron`; wait in a `work: durable` node, or send a message with `delay`",
     references: ["Temporal documentation, Durable timers: https://docs.temporal.io/workflow-execution/timers-delays"],
-    cause: .failure,
+    cause: .failure, blame: .timer,
     anomalies: [.lost, .partial], remedies: [.durableTimer, .durable])
 
   static func findings(in design: Design) -> [Finding] {

@@ -45,7 +45,7 @@ enum UncompensatedSaga: Rule {
       "Hector Garcia-Molina and Kenneth Salem, Sagas (1987): https://doi.org/10.1145/38713.38742",
       "Chris Richardson, Saga: https://microservices.io/patterns/data/saga.html",
     ],
-    cause: .failure, isRefutable: true,
+    cause: .failure, blame: .gap, isRefutable: true,
     anomalies: [.saga], remedies: [.undo, .cancels, .pause])
 
   static func findings(in design: Design) -> [Finding] {

@@ -59,7 +59,7 @@ enum UnprotectedWork: Rule {
         + "https://microservices.io/patterns/communication-style/idempotent-consumer.html",
       "Pat Helland, Idempotence Is Not a Medical Condition: https://queue.acm.org/detail.cfm?id=2187821",
     ],
-    cause: .repetition, isRefutable: true,
+    cause: .repetition, blame: .repetition, isRefutable: true,
     anomalies: [.dup], remedies: [.key, .version, .storedRow, .transaction, .idempotent])
 
   static func findings(in design: Design) -> [Finding] {

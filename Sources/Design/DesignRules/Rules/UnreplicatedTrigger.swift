@@ -52,7 +52,7 @@ enum UnreplicatedTrigger: Rule {
       "Apache Kafka documentation, min.insync.replicas: "
         + "https://kafka.apache.org/documentation/#topicconfigs_min.insync.replicas"
     ],
-    cause: .logLoss,
+    cause: .logLoss, blame: .weakLog,
     anomalies: [.lost], remedies: [.log])
 
   static func findings(in design: Design) -> [Finding] {

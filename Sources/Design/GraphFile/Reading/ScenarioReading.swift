@@ -16,6 +16,7 @@ extension GraphAssembly {
       for fault in item["faults"]?.elements ?? [] {
         if let fault = reader.read(fault, &findings) { scenario.faults.append(fault) }
       }
+      scenario.branches = branches(item["choose"]?.elements ?? [])
       if let codes = item["outcome"]?.elements { scenario.outcome = outcome(codes) }
       if let result = item["result"].flatMap({ claim(onResult: $0) }) { scenario.claims = [result] }
       for pair in item["effects"]?.pairs ?? [] {
@@ -62,6 +63,19 @@ extension GraphAssembly {
       append(field, named: text, to: &fields, at: item)
     }
     return fields
+  }
+
+  private mutating func branches(_ items: [Item]) -> [String] {
+    let known = items.isEmpty ? [] : graph.choosableNames
+    return items.compactMap { item in
+      guard let text = item.validName else { return nil }
+      if !known.contains(text), !unread.mayInclude(text) {
+        findings.unknown(
+          .unknownName, at: item, "no branch of a `choose` and no answer of a person is named `\(shortened(text))`",
+          word: text, candidates: known)
+      }
+      return text
+    }
   }
 
   private mutating func claim(onResult item: Item) -> Scenario.Claim? {

@@ -34,6 +34,7 @@ extension GraphAssembly {
       repeat { ordinal += 1 } while !taken.insert("\(name)-\(ordinal)").inserted
       ordinals[name] = ordinal
       graph.steps[index].label = "\(name)-\(ordinal)"
+      sources.numberedSteps.append((StepID(index), name))
     }
   }
 

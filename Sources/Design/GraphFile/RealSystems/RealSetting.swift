@@ -9,7 +9,7 @@ package struct RealSetting: Sendable {
   private typealias Names = [String: String]
 
   private let systems: [String]
-  /// Those of the broker or the engine itself, which hold whoever reads.
+  /// Those of the broker or the engine itself, which do not depend on the consumer.
   private let own: Names
   /// Those of a product's usual client library, or of the Kafka client that a stream engine brings.
   private let client: Names

@@ -184,6 +184,13 @@ enum Tables {
         details: "See [the kinds of load](load.md#kinds-of-load)."),
       .init("faults", .list(.variants(StepTables.faults)), "What to inject."),
       .init(
+        "choose", .list(.anyName), "The branches and answers that the decisions of the run take, in order.",
+        default: "drawn from the seed",
+        details: """
+          A decision that lacks the next name takes the last one that it has. A wait with a time limit also has \
+          `no_answer` and `ANSWER_too_late`.
+          """),
+      .init(
         "outcome", .list(.scalar([.anomaly])), "Exactly these anomaly codes must occur.",
         details: """
           `[]` means none of the [codes](glossary.md#anomaly-codes). Without `outcome`, the scenario passes if all \

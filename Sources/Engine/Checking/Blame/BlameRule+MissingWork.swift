@@ -48,7 +48,9 @@ extension BlameRule {
       return nil
     }
     let condition = Blame.Condition.replicaCrashes(of: graph.owner(of: target), isOnly: log.layout.machineCount == 1)
-    return Blame(Blame.ID(.weakLog), if: condition, at: sites.span(of: target))
+    var blame = Blame(Blame.ID(.weakLog), if: condition, at: sites.span(of: target))
+    blame.product = graph.channel(named: graph.owner(of: target)).flatMap(sites.productOfLog)
+    return blame
   }
 
   private var unconfirmed: Blame? {
@@ -65,9 +67,11 @@ extension BlameRule {
         && graph[node].handlers.contains { !graph[$0].channels.isEmpty }
     }
     let reader = readers.first { node in run.passes { $0.nodes[node.index].acknowledgement = .after } }
-    return reader.map { node in
-      Blame(Blame.ID(.earlyAck), if: .acknowledgesEarly, in: graph[node].name, at: sites.span(of: node, key: "ack"))
-    }
+    guard let node = reader else { return nil }
+    let span = sites.span(of: node, key: "ack")
+    var blame = Blame(Blame.ID(.earlyAck), if: .acknowledgesEarly, in: graph[node].name, at: span)
+    blame.product = sites.productOfAcknowledgement(node)
+    return blame
   }
 
   private var timer: Blame? {

@@ -12,10 +12,6 @@ struct BlameSites {
 
   var graph: Graph { index.graph }
 
-  private static let kindOfRule: [String: Blame.Kind] = [
-    "HW102": .earlyAck, "HW103": .noDeadLetters, "HW105": .weakLog, "HW110": .noDeadLetters, "HW503": .replay,
-  ]
-
   init(_ graph: Graph, in loaded: LoadedGraph) {
     index = GraphIndex(graph)
     self.loaded = loaded
@@ -41,6 +37,18 @@ struct BlameSites {
     }
   }
 
+  /// The product from which a channel has its log; nil if the file describes that.
+  func productOfLog(_ channel: ChannelID) -> String? {
+    has(channel) && span(at: ["channels", graph[channel].name, "log"]) == nil ? graph[channel].product : nil
+  }
+
+  /// The product from which a consumer has its `ack`; nil if the file has that.
+  func productOfAcknowledgement(_ node: NodeID) -> String? {
+    guard span(at: ["nodes", graph[node].name, "ack"]) == nil else { return nil }
+    let products = graph[node].handlers.flatMap { graph[$0].channels }.compactMap { graph[$0].product }.withoutRepeats
+    return products.count == 1 ? products[0] : nil
+  }
+
   func node(of step: StepID) -> NodeID { graph[graph[step].handler].node }
 
   /// The handler of a step as a headline names it. The steps of a scan go by the handler that scans.
@@ -53,6 +61,15 @@ struct BlameSites {
   func site(of step: StepID) -> String {
     let span = loaded.decoded.sources.span(of: step)
     return "\(span.line):\(span.column)"
+  }
+
+  /// Without those that are also the file's own name for another step.
+  var numberedLabels: [Blame.NumberedLabel] {
+    let numbered = loaded.decoded.sources.numberedSteps
+    let renamed = Set(numbered.map(\.step))
+    let written = Set(graph.stepIDs.filter { !renamed.contains($0) }.map { graph[$0].label })
+    return numbered.map { Blame.NumberedLabel(graph[$0.step].label, of: $0.name) }
+      .filter { !written.contains($0.label) }.withoutRepeats
   }
 
   /// The site of the handler that has this step.
@@ -103,15 +120,24 @@ struct BlameSites {
 
   /// The blame that a run would get if this finding is right; nil unless it is a design rule's.
   func predicted(by finding: Diagnostic) -> Blame.ID? {
-    guard RuleBook.guide(to: finding.code) != nil, finding.span.file == nil else { return nil }
-    if let kind = Self.kindOfRule[finding.code] { return Blame.ID(kind) }
-    if finding.code == "HW107" { return Blame.ID(.timer, at: finding.subject) }
-    let own = Blame.ID(.rule, at: finding.code)
-    guard ["HW201", "HW202", "HW203", "HW204", "HW212", "HW403"].contains(finding.code), let step = step(of: finding)
-    else { return own }
-    if finding.code == "HW212" { return graph[step].rowName.map { Blame.ID(.race, at: graph[$0]) } ?? own }
-    guard ["HW201", "HW403"].contains(finding.code) else { return repetition(of: step).id }
-    return lastingSteps(after: graph.transaction(around: step) ?? step).first.map { gap(at: $0).id } ?? own
+    guard let guide = RuleBook.guide(to: finding.code), finding.span.file == nil else { return nil }
+    return guide.blame.flatMap { id(of: $0, at: finding) } ?? Blame.ID(.rule, at: finding.code)
+  }
+
+  /// Nil if the finding does not have the place that this blame needs.
+  private func id(of blame: RuleBlame, at finding: Diagnostic) -> Blame.ID? {
+    switch blame {
+    case .earlyAck: Blame.ID(.earlyAck)
+    case .noDeadLetters: Blame.ID(.noDeadLetters)
+    case .weakLog: Blame.ID(.weakLog)
+    case .replay: Blame.ID(.replay)
+    case .timer: Blame.ID(.timer, at: finding.subject)
+    case .race: step(of: finding).flatMap { graph[$0].rowName }.map { Blame.ID(.race, at: graph[$0]) }
+    case .repetition: step(of: finding).map { repetition(of: $0).id }
+    case .gap:
+      step(of: finding).flatMap { lastingSteps(after: graph.transaction(around: $0) ?? $0).first }
+        .map { gap(at: $0).id }
+    }
   }
 
   /// The step that a finding marks, or one of whose values it marks.

@@ -11,7 +11,11 @@ extension GraphReport {
   /// Gives each open violation its blame, and each finding the one that its rule predicts, until `pace` says stop.
   ///
   /// An imported design gets none: its steps are guesses, and its rules name the property to change.
-  public mutating func addBlames(of loaded: LoadedGraph, _ options: RunOptions, pace: @escaping () -> Pace) {
+  ///
+  /// - Parameter shortensCommands: whether each run drops the choices that it does not need, for a printed command.
+  public mutating func addBlames(
+    of loaded: LoadedGraph, _ options: RunOptions, shortensCommands: Bool = false, pace: @escaping () -> Pace
+  ) {
     guard let graph = loaded.graph, !loaded.isImported, let violations = search?.violations else { return }
     let sites = BlameSites(graph, in: loaded)
     let deployment = Deployment(graph, logs: options.logs.deployed)
@@ -29,6 +33,8 @@ extension GraphReport {
       var blame = rule.blame
       paths += rule.path(blamed: blame).map { [$0] } ?? []
       blame.describe(run, in: deployment.graph)
+      blame.numberedLabels = sites.numberedLabels
+      if shortensCommands { blame.run.choices = run.fewestChoices() }
       // A replay that was stopped looks like one that has failed.
       guard pace() == .goOn else { return }
       windows.add(blame, of: run, sites)

@@ -4,8 +4,8 @@ import ProgressGraph
 package import Results
 
 /// One defect in a report: the problems with the same blame. A problem without a blame is an entry of its own.
-package struct ReportEntry {
-  package struct Member {
+package struct ReportEntry: Sendable {
+  package struct Member: Sendable {
     package let problem: Problem
     /// In the list that the entries were made of. A finding whose run has another blame is in two entries.
     package let position: Int
@@ -43,11 +43,10 @@ package struct ReportEntry {
   /// That of its mildest run, or else the one that its rule predicts; nil if there is neither.
   package var cause: Cause? {
     if let cause = lead.blame?.cause ?? lead.cause { return cause }
-    guard kind == .rule, let cause = RuleBook.guide(to: lead.code)?.cause else { return nil }
-    if lead.predictedBlame?.kind == .timer { return .longOutage }
-    if lead.predictedBlame?.kind == .noDeadLetters || cause == .logLoss { return .poisonOrLostDisk }
-    return cause == .race ? .race : .shortFault
+    return kind == .rule ? RuleBook.guide(to: lead.code)?.predictedCause : nil
   }
+
+  package var hasNumber: Bool { lead.isOpen && lead.severity != .note }
 
   /// The further places with the same mistake, each with the problem that is there.
   package var otherPlaces: [(span: SourceSpan, problem: Problem)] {
@@ -88,6 +87,11 @@ extension [Problem] {
   }
 }
 
+extension GraphReport {
+  /// The entries that ask for a change. Reports and `fix --entry` number them from 1.
+  package var numberedEntries: [ReportEntry] { problems.entries.filter(\.hasNumber) }
+}
+
 extension [ReportEntry] {
   /// As `[Problem].ranked`. Within a cause, runs come before findings, and then those that break most expectations.
   package var ranked: [ReportEntry] {
@@ -116,28 +120,11 @@ extension Problem {
     guard let predicted = predictedBlame else { return [(blame?.id, member(self))] }
     let ofWitness = witness?.violation.blame?.id
     guard violation == nil || ofWitness != nil else { return [(nil, member(self))] }
-    let fitting = ofWitness.flatMap { shown.contains($0) && ruleDescribes($0.kind) ? $0 : nil }
+    let isDescribed = witness.flatMap { RuleBook.guide(to: code)?.describes($0.violation) } == true
+    let fitting = ofWitness.flatMap { shown.contains($0) && isDescribed ? $0 : nil }
     let own = shown.contains(predicted) ? predicted : fitting ?? Blame.ID(.rule, at: code)
     if own == blame?.id { return [(own, member(self))] }
     let (finding, run) = parted
     return [(own, member(finding))] + (run.map { [($0.blame?.id, member($0, isPartedRun: true))] } ?? [])
-  }
-
-  /// True if a run with this blame has the cause that its rule describes, so that the rule may head it.
-  private func ruleDescribes(_ kind: Blame.Kind) -> Bool {
-    guard let guide = RuleBook.guide(to: code), let predicted = predictedBlame?.kind else { return false }
-    // These rules are about one setting, which the run has shown not to matter.
-    if [.earlyAck, .noDeadLetters, .weakLog, .timer].contains(predicted) { return false }
-    // A longer memory of keys does not help against any other repeat.
-    if code == "HW208", witness?.violation.mechanism != .forgottenKey { return false }
-    return switch guide.cause {
-    case .repetition: [.repetition, .replay, .expiry, .path, .other].contains(kind)
-    case .race: [.race, .repetition].contains(kind)
-    case .splitWork: [.gap, .unconfirmed, .repetition, .other].contains(kind)
-    case .failure: [.gap, .other].contains(kind) || kind == .path && guide.anomalies.contains(.saga)
-    case nil: [.path, .other].contains(kind)
-    // `FindingEvidence` has matched the run's own reason or faults.
-    case .slowWork, .logLoss, .batchFailure, .sharedKey, .reordering, .lag: true
-    }
   }
 }

@@ -5,7 +5,6 @@ import ProgressGraph
 import Properties
 import Results
 import Searching
-import Simulation
 import Tracing
 
 /// The run of one violation without the faults and holds that it does not need, and what replays of it show.
@@ -32,7 +31,7 @@ final class ShrunkFailure {
   ) {
     let options = RunOptions(seed: violation.seed ?? options.seed, logs: options.logs)
     guard violation.path == nil, let plan = Lab.plan(repeating: violation, in: design),
-      let finding = Self.replay(plan, on: deployment, options, pace)?.finding(violation, in: deployment.graph)
+      let finding = Replay(plan, on: deployment, seed: options.seed, pace: pace)?.finding(reportedAs: violation)
     else { return nil }
     (self.violation, self.plan, self.finding) = (violation, plan, finding)
     (self.design, self.deployment, self.options, self.pace) = (design, deployment, options, pace)
@@ -51,7 +50,7 @@ final class ShrunkFailure {
     var edited = design
     edit(&edited)
     let changed = Deployment(edited, logs: options.logs.deployed)
-    guard let replay = Self.replay(plan, on: changed, options, pace), replay.hasAllFaults else { return false }
+    guard let replay = replay(plan, on: changed), replay.hasAllFaults else { return false }
     // The same missing effect can be reported under another code.
     return !replay.findings.contains { other in
       (other.code == .dup) == (finding.code == .dup)
@@ -63,26 +62,30 @@ final class ShrunkFailure {
   func passes(choosing choices: ForcedChoices) -> Bool {
     var other = plan
     other.choices = choices
-    return Self.replay(other, on: deployment, options, pace).map { shown(by: $0) == nil } ?? false
+    return replay(other).map { shown(by: $0) == nil } ?? false
   }
 
-  /// The shortest options that repeat this very run.
+  /// With all the choices of the violation.
   var specification: RunSpecification {
     var run = RunSpecification(violation)
     run.faults = plan.faults.map(FaultText(graph: deployment.graph).named)
+    return run
+  }
+
+  /// The fewest forced choices that repeat this very run. They take a replay each.
+  func fewestChoices() -> ForcedChoices {
     let ordinals = plan.choices.entries.map(\.ordinal)
-    guard !ordinals.isEmpty, let steps = Self.replay(plan, on: deployment, options, pace)?.steps else { return run }
+    guard !ordinals.isEmpty, let steps = replay(plan)?.steps else { return violation.choices }
     var least = plan
     let singles = (2...Self.mostChoicesTried).contains(ordinals.count) ? ordinals.reversed().map { [$0] } : []
     for dropped in [ordinals] + singles where !least.choices.entries.isEmpty {
       var fewer = least
       for ordinal in dropped { fewer.choices[ordinal] = nil }
       // Another branch could fail for another reason, and would seldom take as many steps.
-      guard let replay = Self.replay(fewer, on: deployment, options, pace), replay.steps == steps else { continue }
+      guard let replay = replay(fewer), replay.steps == steps else { continue }
       if shown(by: replay) != nil { least = fewer }
     }
-    run.choices = least.choices
-    return run
+    return least.choices
   }
 
   private func dropNeedlessFaults() {
@@ -90,7 +93,7 @@ final class ShrunkFailure {
       guard let position = plan.faults.firstIndex(of: fault) else { continue }
       var fewer = plan
       fewer.faults.remove(at: position)
-      guard let replay = Self.replay(fewer, on: deployment, options, pace), replay.hasAllFaults,
+      guard let replay = replay(fewer), replay.hasAllFaults,
         let same = shown(by: replay)
       else { continue }
       (plan, finding) = (fewer, same)
@@ -99,35 +102,11 @@ final class ShrunkFailure {
 
   /// The same failure, if it still breaks one of the same expectations.
   private func shown(by replay: Replay) -> SearchTally.Finding? {
-    let same = replay.finding(violation, in: deployment.graph)
+    let same = replay.finding(reportedAs: violation)
     return same?.expectations.contains(where: finding.expectations.contains) == true ? same : nil
   }
 
-  private static func replay(_ plan: RunPlan, on deployment: Deployment, _ options: RunOptions, _ pace: () -> Pace)
-    -> Replay?
-  {
-    var run = Execution(deployment, load: plan.load, faults: plan.faults, choices: plan.choices, seed: options.seed)
-    run.finishSkippingLoops(pace: pace)
-    guard !run.isStopped else { return nil }
-    return Replay(
-      findings: SearchTally.findings(in: run.judgement), steps: run.simulator.steps,
-      hasAllFaults: run.unstruck.allSatisfy(\.kind.isHold))
-  }
-}
-
-private struct Replay {
-  let findings: [SearchTally.Finding]
-  let steps: Int
-  let hasAllFaults: Bool
-
-  func finding(_ violation: ViolationReport, in graph: Graph) -> SearchTally.Finding? {
-    findings.first { $0.isReported(as: violation, in: graph) }
-  }
-}
-
-extension SearchTally.Finding {
-  func isReported(as violation: ViolationReport, in graph: Graph) -> Bool {
-    code == violation.code && (anomaly == nil) == violation.isCleanFailure && breaksRidesOut == violation.breaksRidesOut
-      && subject(in: graph) == violation.subject
+  private func replay(_ plan: RunPlan, on edited: Deployment? = nil) -> Replay? {
+    Replay(plan, on: edited ?? deployment, seed: options.seed, pace: pace)
   }
 }

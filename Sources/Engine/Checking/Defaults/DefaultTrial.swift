@@ -40,6 +40,7 @@ final class DefaultTrial: Sendable {
     var options = checked
     options.isTraced = false
     options.notesWays = false
+    options.offersTolerances = false
     options.isFinal = false
     // No command repeats an interleaving.
     options.isExhaustive = false

@@ -40,14 +40,22 @@ public struct ComparisonRow: Equatable, Sendable {
   public var name: String
   public var faults: [NamedFault]
   public var load: NamedLoad
+  public var choices: ForcedChoices
   /// One for each design, in their order. Shorter where the comparison was stopped.
   public var cells: [ComparisonCell]
 
-  public init(name: String, faults: [NamedFault], load: NamedLoad) {
+  public init(name: String, faults: [NamedFault], load: NamedLoad, choices: ForcedChoices = .none) {
     self.name = name
     self.faults = faults
     self.load = load
+    self.choices = choices
     cells = []
+  }
+
+  init(_ scenario: Scenario, of graph: Graph) {
+    self.init(
+      name: scenario.name, faults: scenario.faults.map(FaultText(graph: graph).named),
+      load: NamedLoad(scenario.load, in: graph), choices: ForcedChoices(branches: scenario.branches))
   }
 }
 

@@ -115,7 +115,8 @@ package final class FailureComparison {
     guard variants.flatMap(\.expectations).allSatisfy(demands.contains) else { return true }
     return runs.contains { run in
       let witness = RandomWitness(run).respelled(renames.newSpelling)
-      guard let (judgement, graph) = witness.replay(in: new.design, options, pace: pace) else { return true }
+      guard let replay = witness.replay(in: new.design, options, pace: pace) else { return true }
+      let (judgement, graph) = (replay.judgement, replay.graph)
       let seen =
         judgement.anomalies.map { FailureID($0, in: graph) }
         + judgement.failures.map { FailureID(.failure($0), in: graph) }
@@ -160,15 +161,37 @@ package final class FailureComparison {
     return change(.worse, .rare, written[positions[0]])
   }
 
+  /// Repeats on the old version the ways that its check stopped before, and that `changes` calls `notChecked`.
+  ///
+  /// - Returns: each violation with a run that did better before, or that the old version cannot have.
+  func worseningsOfUntriedWays(pace: () -> Pace) -> [ViolationReport] {
+    let written = new.check.search?.violations ?? []
+    return later.failures.joined().compactMap { position -> ViolationReport? in
+      let violation = later.violations[position]
+      let known = KnownWays(of: violation, in: earlier)
+      let isNew = !earlier.violations.contains(where: violation.isSameFailure)
+      for (way, own) in zip(violation.ways, written[position].ways)
+      where known?.hasTried(way) != true && known?.isNew(way) != false {
+        let witness = RandomWitness(own.run).respelled(renames.oldSpelling)
+        if witness.shows(violation.failure, in: old.design, options, pace: pace) == true { continue }
+        if !isNew, wasNoBetter(own, of: written[position], pace: pace) { continue }
+        var shown = written[position]
+        shown.show(own)
+        return shown
+      }
+      return nil
+    }
+  }
+
   /// True if this run of missing work also leaves work missing in the old version, with no better result.
   private func wasNoBetter(_ found: WayWitness, of violation: ViolationReport, pace: () -> Pace) -> Bool {
     guard violation.isMissingWork, isSameRunInBoth(found) else { return false }
     let run = RandomWitness(found.run)
-    guard let (after, newGraph) = run.replay(in: new.design, options, pace: pace),
-      let (before, oldGraph) = run.respelled(renames.oldSpelling).replay(in: old.design, options, pace: pace)
+    guard let after = run.replay(in: new.design, options, pace: pace),
+      let before = run.respelled(renames.oldSpelling).replay(in: old.design, options, pace: pace)
     else { return false }
-    let broken = before.violations.map { FailureID($0.cause, in: oldGraph) }
-    let losses = after.losses(in: newGraph, spell: renames.oldSpelling)
+    let broken = before.judgement.violations.map { FailureID($0.cause, in: before.graph) }
+    let losses = after.judgement.losses(in: after.graph, spell: renames.oldSpelling)
     // The results of requests do not tell of a row's state.
     let isInRow = violation.code == .state || violation.account?.reason == .rowStuck
     guard
@@ -176,7 +199,7 @@ package final class FailureComparison {
         || !isInRow && !losses.isEmpty
           && broken.contains(where: { [.lost, .stuck, .partial, .saga].contains($0.code) })
     else { return false }
-    var unmatched = before.losses(in: oldGraph, spell: { $0 })
+    var unmatched = before.judgement.losses(in: before.graph, spell: { $0 })
     return losses.allSatisfy { loss in
       guard let index = unmatched.firstIndex(where: { $0.isNoBetter(than: loss) }) else { return false }
       unmatched.remove(at: index)

@@ -53,7 +53,7 @@ struct FindingEvidence {
       if [.stuck, .state].contains(violation.code), !faults.allSatisfy({ $0.keyword == .crash }) { return false }
       return !faults.isEmpty && reason != .recordGone
         && (violation.account?.worker ?? finding.subject) == finding.subject
-    case .repetition:
+    case .repetition, .forgottenKey:
       return violation.mechanism != .race && (reason != .repeatedForValue || !faults.isEmpty)
     case .race:
       return reason == .staleWrite || violation.faults.contains(where: \.isHold)

@@ -80,7 +80,7 @@ extension Lab {
     let (faults, mistakes) = read(faults: row.faults.texts, in: design.graph, as: "--fault")
     if let mistake = mistakes.first { return .notApplicable(mistake.message) }
     let load = row.load.load(in: design.graph)
-    var run = TimedRun(Execution(design, load: load, faults: faults, seed: options.seed))
+    let run = TimedRun(Execution(design, load: load, faults: faults, choices: row.choices, seed: options.seed))
     run.finish(pace: pace)
     return run.execution.isStopped ? nil : .run(run.result(under: load))
   }
@@ -144,12 +144,18 @@ extension Lab {
   /// Adds the scenario's faults, unless they are there already. Where two designs mean different faults by one name,
   /// the later one is told apart by its design.
   private static func add(_ scenario: Scenario, of graph: Graph, label: String, to rows: inout [ComparisonRow]) {
-    let faults = scenario.faults.map(FaultText(graph: graph).named)
-    let load = NamedLoad(scenario.load, in: graph)
-    if rows.contains(where: { $0.faults.texts == faults.texts && $0.load == load }) { return }
-    let isTaken = rows.contains { $0.name == scenario.name }
-    let name = isTaken ? "\(scenario.name) (\(label))" : scenario.name
-    rows.append(ComparisonRow(name: name, faults: faults, load: load))
+    var row = ComparisonRow(scenario, of: graph)
+    // Scenarios of two designs with the same faults are one row, whether or not both need to name their branches.
+    let same = rows.firstIndex { other in
+      other.faults.texts == row.faults.texts && other.load == row.load
+        && (other.choices == row.choices || other.name == row.name && (other.choices.isEmpty || row.choices.isEmpty))
+    }
+    if let same {
+      if rows[same].choices.isEmpty { rows[same].choices = row.choices }
+      return
+    }
+    if rows.contains(where: { $0.name == row.name }) { row.name += " (\(label))" }
+    rows.append(row)
   }
 
   /// Parses a fault of the command line. If it fits no design, returns nil and adds the first design's diagnostics.
@@ -177,7 +183,7 @@ extension ComparedRun {
 }
 
 /// A run that remembers when each of its steps was.
-private struct TimedRun {
+private final class TimedRun {
   private(set) var execution: Execution
   /// Indexed by step; the start of the run first.
   private var instants = [SimInstant.start]
@@ -191,7 +197,7 @@ private struct TimedRun {
     if execution.load.shape != nil { starts = branch.chronology.triggers.map(branch.chronology.instant) }
   }
 
-  mutating func finish(pace: () -> Pace) {
+  func finish(pace: () -> Pace) {
     while let action = execution.advance(pace: pace) {
       instants.append(execution.simulator.now)
       if case .invoke(_, .trigger) = action, execution.load.shape != nil { starts.append(execution.simulator.now) }

@@ -19,12 +19,7 @@ extension Lab {
     let failures = suspects.map {
       ComparisonRow(name: "difference", faults: $0.faults, load: NamedLoad($0.load(in: own), in: own))
     }
-    let scenarios = [own, other].flatMap { graph in
-      graph.scenarios.map {
-        ComparisonRow(
-          name: $0.name, faults: $0.faults.map(FaultText(graph: graph).named), load: NamedLoad($0.load, in: graph))
-      }
-    }
+    let scenarios = [own, other].flatMap { graph in graph.scenarios.map { ComparisonRow($0, of: graph) } }
     let (small, large) = (
       scenarios.filter { $0.load.count <= mostTriggersCompared },
       scenarios.filter { $0.load.count > mostTriggersCompared }
@@ -39,7 +34,8 @@ extension Lab {
     }
     guard let found else { return nil }
     let faults = read(faults: found.faults.texts, in: designs[0].graph, as: "--fault").faults
-    return RunPlan(name: found.name, load: found.load.load(in: own), faults: faults, outcome: nil)
+    let load = found.load.load(in: own)
+    return RunPlan(name: found.name, load: load, faults: faults, choices: found.choices, outcome: nil)
   }
 
   private static func outages(of own: Graph, sharedWith other: Graph) -> [ComparisonRow] {

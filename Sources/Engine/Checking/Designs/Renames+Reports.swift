@@ -48,7 +48,8 @@ extension CrashWindow {
 
 extension FailureID {
   package func respelled(_ spell: (String) -> String) -> FailureID {
-    FailureID(code, spell(subject), members: members.map(spell))
+    FailureID(
+      code, spell(subject), members: members.map(spell), terms: terms?.map { Term(spell($0.name), states: $0.states) })
   }
 }
 

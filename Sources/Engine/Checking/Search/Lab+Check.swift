@@ -27,13 +27,15 @@ public struct CheckOptions: Equatable, Sendable {
   public var mostActions = 50_000_000
   public var depth = SearchDepth.full
   /// Whether a search that would pass goes on with more races after a fault, and with the random round. It is set for
-  /// the verdict that a command reports, and not for its many trials of edits and defaults. Its violations then have
-  /// `ways`, on which tolerances are tried.
+  /// the verdict that a command reports, and not for its many trials of edits and defaults.
   public var isFinal = false
   /// As `SearchOptions.optionalRuns`; nil for its default.
   package var optionalRuns: Int?
-  /// Whether violations have their `ways` and the report its `digest`, which baselines and `diff` compare.
+  /// Whether violations have their `ways` and the report its `digest`, which baselines and `diff` compare. Those can
+  /// accept a failure, so the search then goes as far as one that would pass.
   public var notesWays = false
+  /// Whether violations have their `ways`, as the runs on which a `ToleranceTrial` tries its entries.
+  public var offersTolerances = false
   /// Whether an anomaly is listed once for each `Ending`.
   package var listsEndings = true
   /// If set, the search injects only faults at these sites.
@@ -74,7 +76,7 @@ public struct CheckOptions: Equatable, Sendable {
     search.isExhaustive = isExhaustive
     search.depth = depth
     search.deepensRaces = isFinal
-    search.mayAcceptFailures = mayAcceptFailures
+    search.mayAcceptFailures = notesWays
     search.optionalRuns = optionalRuns ?? search.optionalRuns
     search.stateLimit = stateLimit
     search.mostActions = mostActions
@@ -253,6 +255,10 @@ extension Lab {
       tested.formUnion((run.judgement.map(run.execution.tested) ?? []).map { $0.name(in: graph) })
       report.diagnostics += warnings(onUnstruckFaultsOf: scenarioReport)
       report.diagnostics += warnings(onUnjudged: scenarioReport, in: loaded)
+      if let span = scenarioReport.span, !run.execution.judge.decisions.isEmpty || !plan.choices.isEmpty {
+        let draws = ScenarioDraws(deployment: deployment, plan: plan, loaded: loaded, logs: options.run.logs)
+        if let warning = draws.warning(at: span, pace: { progress(status) }) { report.diagnostics.append(warning) }
+      }
       report.scenarios.append(scenarioReport)
       // What a scenario breaks as it declares is weighed against the search (`judgeExpectations`).
       guard plan.outcome == nil || !scenarioReport.passed else { continue }

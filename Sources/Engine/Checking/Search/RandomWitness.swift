@@ -2,9 +2,7 @@ import GraphNodes
 public import LabEngine
 import Primitives
 import ProgressGraph
-import Properties
 public import Results
-import Searching
 
 /// The shrunk run of a failure that only a random run has shown.
 ///
@@ -36,19 +34,18 @@ public struct RandomWitness: Equatable, Codable, Sendable {
 
   /// Whether the run has this failure in a design. Nil if its faults do not fit that, or it was stopped.
   public func shows(_ failure: FailureID, in loaded: LoadedGraph, _ options: RunOptions, pace: () -> Pace) -> Bool? {
-    guard let (judgement, graph) = replay(in: loaded, options, pace: pace) else { return nil }
-    return SearchTally.findings(in: judgement).contains { FailureID($0.code, $0.subject(in: graph)) == failure }
+    guard let replay = replay(in: loaded, options, pace: pace) else { return nil }
+    return replay.findings.contains { replay.failure(of: $0) == failure }
   }
 
-  /// The verdict of the run in a design, with the deployed graph that it refers to. Nil like `shows`.
-  func replay(in loaded: LoadedGraph, _ options: RunOptions, pace: () -> Pace) -> (Judgement, Graph)? {
+  /// The run in a design. Nil like `shows`.
+  func replay(in loaded: LoadedGraph, _ options: RunOptions, pace: () -> Pace) -> Replay? {
     guard let graph = loaded.graph else { return nil }
     let deployment = Deployment(graph, logs: options.logs.deployed)
     let (read, mistakes) = Lab.read(faults: faults, in: deployment.graph, as: "faults")
     guard mistakes.isEmpty else { return nil }
-    var execution = Execution(
-      deployment, load: run.load(in: graph), faults: read, choices: run.choices, seed: run.seed ?? options.seed)
-    execution.finish(pace: pace)
-    return execution.isComplete ? (execution.judgement, deployment.graph) : nil
+    let plan = RunPlan(name: "witness", load: run.load(in: graph), faults: read, choices: run.choices, outcome: nil)
+    let replay = Replay(plan, on: deployment, seed: run.seed ?? options.seed, pace: pace)
+    return replay?.isComplete == true ? replay : nil
   }
 }

@@ -9,7 +9,7 @@ extension SearchSummary {
     _ progress: @escaping ProgressHandler
   ) -> SearchSlice {
     let hasEnded = slice.isComplete && (slice.rounds.stop ?? .depth) == .depth && !slice.isEndless
-    let mayPass = options.mayAcceptFailures || slice.found.allSatisfy(\.violation.isDeclared)
+    let mayPass = options.notesWays || slice.found.allSatisfy(\.violation.isDeclared)
     guard options.isFinal, options.faults > 0, options.onlySites == nil, !loaded.searchesForEvidence, hasEnded,
       mayPass
     else { return slice }
@@ -20,11 +20,6 @@ extension SearchSummary {
     if !tally.isComplete { slice.noteStopAfterRounds() }
     return slice
   }
-}
-
-extension CheckOptions {
-  /// As `SearchOptions.mayAcceptFailures`.
-  var mayAcceptFailures: Bool { notesWays }
 }
 
 extension [SearchSlice] {

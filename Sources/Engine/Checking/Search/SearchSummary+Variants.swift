@@ -19,8 +19,7 @@ extension SearchSummary {
 
   /// - Parameter areSymmetric: true where representatives stand for the other parts, whose places are then left out.
   func ways(of things: [SearchTally.Thing], in tally: SearchTally, areSymmetric: Bool) -> [FoundRun<WayWitness>] {
-    // The tolerances that a command offers are tried on them too.
-    guard options.notesWays || options.isFinal else { return [] }
+    guard options.notesWays || options.offersTolerances else { return [] }
     return tally.ways(of: things, in: graph).flatMap { found -> [FoundRun<WayWitness>] in
       let finding = found.finding
       let run = finding.run(in: graph)

@@ -5,7 +5,6 @@ package import ProgressGraph
 import Properties
 package import Results
 import Searching
-import Simulation
 
 /// Tries entries for `tolerate` by replaying the failing runs of a check
 /// (Sources/Engine/Checking/README.md#suggested-tolerances).
@@ -27,10 +26,15 @@ package struct ToleranceTrial {
 
   /// Of all replays so far.
   private(set) var actions = 0
+  /// What is left for other orders of those runs.
+  private var actionsForRaces = 4 * mostActionsOfRaces
   private let graph: Graph
   private let plain: Deployment
   private let options: RunOptions
   private let pace: () -> Pace
+
+  /// For the runs of one failure. Those that it does not reach keep their order.
+  private static let mostActionsOfRaces = 250_000
 
   package init(_ graph: Graph, _ options: RunOptions, pace: @escaping () -> Pace) {
     self.graph = graph
@@ -50,13 +54,15 @@ package struct ToleranceTrial {
       let under = variants.map(\.conditions).reduce([], FaultCondition.union)
     else { return nil }
     var known: [Replayed] = []
-    for run in variants.flatMap(runs(of:)).flatMap({ [$0, shortened($0)].compactMap(\.self) }) {
+    let found = variants.flatMap(runs(of:))
+    let short = found.compactMap(shortened)
+    for run in found + short {
       guard let replayed = replay(run, on: plain) else { return nil }
       guard replayed.failures.contains(own) else { continue }
       guard applies(under, to: run) else { return nil }
       known.append(replayed)
     }
-    guard !known.isEmpty else { return nil }
+    guard !known.isEmpty, !shows(own, inOtherOrdersOf: short.filter { !applies(under, to: $0) }) else { return nil }
     return candidates(for: own, in: known, under: under).first { offer in
       let edited = Deployment(graph.tolerating(offer), logs: options.logs.deployed)
       return known.allSatisfy { ends(own, in: $0, on: edited) }
@@ -130,16 +136,30 @@ package struct ToleranceTrial {
     return short
   }
 
+  /// A long outage lets work overtake other work by itself. A short one in its place may need a race for that, which a
+  /// search tries only once a tolerance tells the two apart.
+  private mutating func shows(_ own: FailureID, inOtherOrdersOf runs: [Run]) -> Bool {
+    guard plain.hasRows else { return false }
+    let allowed = min(actionsForRaces, Self.mostActionsOfRaces)
+    var left = allowed
+    defer { actionsForRaces -= allowed - left }
+    for run in runs where left > 0 && pace() == .goOn {
+      let plans = Lab.racingPlans(like: run.plan, on: plain, seed: run.seed, limit: left, budget: &left) ?? []
+      for plan in plans where plan != run.plan {
+        if replay(Run(plan: plan, seed: run.seed), on: plain)?.failures.contains(own) == true { return true }
+      }
+    }
+    return false
+  }
+
   /// Nil if it does not come to its end.
   private mutating func replay(_ run: Run, on deployment: Deployment) -> Replayed? {
-    var execution = Execution(
-      deployment, load: run.plan.load, faults: run.plan.faults, choices: run.plan.choices, seed: run.seed)
-    execution.finishSkippingLoops(pace: pace)
-    actions += execution.simulator.steps
-    guard execution.isComplete else { return nil }
-    let (graph, judgement) = (deployment.graph, execution.judgement)
-    let findings = SearchTally.findings(in: judgement).filter { !$0.breaksRidesOut }
-    let failures = findings.map { FailureID($0.code, $0.subject(in: graph)) }
+    guard let replay = Replay(run.plan, on: deployment, seed: run.seed, pace: pace) else { return nil }
+    actions += replay.steps
+    guard replay.isComplete else { return nil }
+    let (graph, judgement) = (replay.graph, replay.judgement)
+    let findings = replay.findings.filter { !$0.breaksRidesOut }
+    let failures = findings.map(replay.failure(of:))
     let missing = judgement.requests.flatMap(\.outcome.missing).map { graph[$0] }
     let names = findings.map { finding in
       let handlers = [finding.anomaly?.handler].compactMap(\.self) + judgement.requests.compactMap(\.outcome.holder)

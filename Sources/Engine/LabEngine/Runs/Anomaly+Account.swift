@@ -9,6 +9,7 @@ extension Anomaly {
     let node = unit?.node ?? handler.map { graph[$0].node }
     var account = AnomalyAccount(reason, worker: node.map { graph[$0].name })
     account.members = subject.members(in: graph)
+    account.terms = subject.terms(in: graph)
     if KeyValue(packed: key).item != .none, graph.itemField(KeyValue(packed: key).field) != nil {
       account.item = graph.label(ofKey: key)
     }

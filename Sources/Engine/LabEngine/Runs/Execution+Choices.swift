@@ -9,12 +9,24 @@ extension Execution {
   ///
   /// - Parameter policy: gets the step, its possible options and the ordinal of the choice. Nil leaves it to the seed.
   package mutating func decideBranches(by policy: @escaping @Sendable (StepID, [Int], Int) -> Int?) {
-    simulator.policy = { machine, choice, ordinal in
-      guard case .node(let token) = choice.token, let step = machine.node?.decision(leftOpenAs: token) else {
-        return nil
-      }
-      return policy(step, choice.options, ordinal)
+    simulator.policy = { machine, choice, ordinal, _ in
+      machine.decision(at: choice).flatMap { policy($0, choice.options, ordinal) }
     }
+  }
+
+  /// Takes the branches that the choices name.
+  mutating func follow(_ choices: ForcedChoices) {
+    simulator.policy = { [graph = deployment.graph] machine, choice, _, decided in
+      machine.decision(at: choice).flatMap { choices.option(among: graph.choosableNames(at: $0), after: decided) }
+    }
+  }
+}
+
+extension LabMachine {
+  /// The `choose` or the wait for a person that has left the choice open; nil for a random failure.
+  fileprivate func decision(at choice: OpenChoice<LabMachine>) -> StepID? {
+    guard case .node(let token) = choice.token else { return nil }
+    return node?.decision(leftOpenAs: token)
   }
 }
 

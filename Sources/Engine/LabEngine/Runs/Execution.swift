@@ -84,6 +84,7 @@ package struct Execution: Sendable {
       Cluster(deployment), timing: TimingProfile(network: deployment.graph.networkLatency), seed: seed,
       actions: Self.actions(of: load, in: deployment), faults: planned.compactMap { $0 },
       groups: Self.groups(of: deployment), choices: choices)
+    if !choices.branches.isEmpty { follow(choices) }
     for placement in deployment.placements where !placement.isIdeal {
       guard let interval = placement.specification.syncInterval else { continue }
       let isDeferred = LabMachine.deferredWrites(of: placement.specification)

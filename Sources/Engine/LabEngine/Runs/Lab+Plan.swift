@@ -46,7 +46,9 @@ extension Lab {
   private static func plan(_ graph: Graph, scenario: String?, faults: [Fault], choices: ForcedChoices) -> RunPlan? {
     guard var plan = plan(graph, scenario: scenario, faults: faults) else { return nil }
     if scenario == nil, !faults.isEmpty, faults.allSatisfy(\.kind.isHold) { plan.name = "race" }
-    if !choices.isEmpty {
+    var choices = choices
+    if choices.branches.isEmpty { choices.branches = plan.choices.branches }
+    if choices != plan.choices {
       plan.choices = choices
       plan.dropDeclarations()
     }
@@ -103,6 +105,16 @@ extension RunSpecification {
       return nil
     }
     return stated.isSpaced ? stated.every : nil
+  }
+
+  /// Its own, with the branches that its scenario names.
+  package func choices(in graph: Graph) -> ForcedChoices {
+    guard choices.branches.isEmpty, let named = graph.scenarios.first(where: { $0.name == scenario }) else {
+      return choices
+    }
+    var all = choices
+    all.branches = named.branches
+    return all
   }
 
   package func load(in graph: Graph) -> Load {

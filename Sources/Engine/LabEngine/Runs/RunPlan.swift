@@ -32,6 +32,11 @@ public struct RunPlan: Equatable, Sendable {
     claims = []
   }
 
+  /// True if it has the load, the faults and the branches of the scenario.
+  public func isRun(of scenario: Scenario) -> Bool {
+    load == scenario.load && faults == scenario.faults && choices == ForcedChoices(branches: scenario.branches)
+  }
+
   /// False for more triggers than anybody would read the trace of.
   public var isReadable: Bool { load.count <= 1_000 }
 
@@ -53,7 +58,8 @@ extension Lab {
     guard let position = graph.scenarios.firstIndex(where: { $0.name == scenario }) else { return nil }
     let found = graph.scenarios[position]
     var plan = RunPlan(
-      name: found.name, load: found.load, faults: found.faults + faults, outcome: found.outcome, position: position)
+      name: found.name, load: found.load, faults: found.faults + faults, choices: .init(branches: found.branches),
+      outcome: found.outcome, position: position)
     plan.claims = found.claims
     if !faults.isEmpty { plan.dropDeclarations() }
     return plan

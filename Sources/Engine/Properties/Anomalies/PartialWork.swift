@@ -39,8 +39,13 @@ extension Evidence {
       && !isUnfinishedRun(work) && !catalogue.hasRefused(work)
   }
 
+  /// An effect in another branch counts, since an earlier turn or attempt may have left it.
   func hasStandingEffect(_ work: WorkRecord, before step: StepID) -> Bool {
-    work.effects.contains { stands($0) && catalogue.step(in: work, applying: ledger.effects[$0]) < step }
+    work.effects.contains { effect in
+      guard stands(effect) else { return false }
+      let applying = catalogue.step(in: work, applying: ledger.effects[effect])
+      return applying < step || catalogue.index.areAlternatives(applying, step)
+    }
   }
 
   /// How many distinct forward effects of this work exist and were not taken back.

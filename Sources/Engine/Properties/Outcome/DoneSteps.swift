@@ -106,7 +106,10 @@ struct DoneSteps {
     func isMade(_ record: CallRecord) -> Bool {
       record.hasFailed ? call.onError != .fail : record.outcome == .answered || !call.isAwaited
     }
-    let own = evidence.calls(of: work).count { ledger.calls[$0].step == step && isMade(ledger.calls[$0]) }
+    let records = evidence.calls(of: work).filter { ledger.calls[$0].step == step }
+    // A poisoned call fails before it is made, and so has no record.
+    let wasPoisoned = records.isEmpty && evidence.hasHandledFailure(at: step, in: work)
+    let own = wasPoisoned ? 1 : records.count { isMade(ledger.calls[$0]) }
     guard own < needed, includesOthers else { return own >= needed }
     let others = ledger.calls.count {
       graph[$0.step].verb.callee == call.handler && isMade($0) && canStandIn($0.work, at: step)

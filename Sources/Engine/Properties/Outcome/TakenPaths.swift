@@ -38,9 +38,8 @@ extension Evidence {
       return .skipped
     }
     // A rerun also does the steps that the fallback's `stop` left out.
-    for stop in catalogue.index.steps(of: work.unit.handler)
-    where stop < step && catalogue.index[stop].role == .fallback {
-      guard graph[stop].verb.isStop, work.begun.contains(stop), let call = graph[stop].parent else { continue }
+    for stop in stops(of: work, before: step) where catalogue.index[stop].role == .fallback {
+      guard let call = graph[stop].parent else { continue }
       if !hasSucceededInRecovery(call, work), state(afterFallbackOf: call, in: work) == .parked { return .parked }
     }
     if isOffPath(step, in: position, item: item) { return .skipped }
@@ -113,7 +112,7 @@ extension Evidence {
   }
 
   /// False for a call whose error ended its attempt, even if a later attempt finished without the call.
-  private func hasHandledFailure(at step: StepID, in work: WorkRecord) -> Bool {
+  func hasHandledFailure(at step: StepID, in work: WorkRecord) -> Bool {
     guard case .call(let call) = graph[step].verb, call.onError != .fail else { return work.hasCaughtError(in: step) }
     let begun = work.begun
     // An `on_error` map may not have caught this error. An entry that has no step for this event leaves no trace.
@@ -155,12 +154,17 @@ extension Evidence {
   /// True for a client or an external system, whose own failures the design cannot fix.
   func isOutside(_ handler: HandlerID) -> Bool { [.client, .external].contains(graph[graph[handler].node].kind) }
 
+  /// Each `stop` on the way to the step that the work has come to. One in another branch is not on the way.
+  func stops(of work: WorkRecord, before step: StepID) -> [StepID] {
+    catalogue.index.steps(of: work.unit.handler).filter {
+      $0 < step && graph[$0].verb.isStop && work.begun.contains($0) && !catalogue.index.areAlternatives($0, step)
+    }
+  }
+
   /// True if the work took another branch, or stopped before the step, and not because of its own claim.
   func isOffPath(_ step: StepID, in position: Int, item: ItemPath? = nil) -> Bool {
     let work = record(of: position, item: item)
-    var isPassedOver = catalogue.index.steps(of: work.unit.handler).contains {
-      $0 < step && graph[$0].verb.isStop && work.begun.contains($0)
-    }
+    var isPassedOver = !stops(of: work, before: step).isEmpty
     for inner in catalogue.nestings[step.index] {
       guard let parent = graph[inner].parent else { continue }
       guard let branch = catalogue.index[inner].branch else {

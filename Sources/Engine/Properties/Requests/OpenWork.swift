@@ -335,9 +335,8 @@ struct OpenWork {
   }
 
   private func hasStoppedInFallback(_ work: Int, before step: StepID) -> Bool {
-    catalogue.index.steps(of: graph[step].handler).contains {
-      $0 < step && graph[$0].verb.isStop && catalogue.index[$0].role == .fallback
-        && ledger.works[work].begun.contains($0) && !followsSilence($0, in: ledger.works[work])
+    evidence.stops(of: ledger.works[work], before: step).contains {
+      catalogue.index[$0].role == .fallback && !followsSilence($0, in: ledger.works[work])
     }
   }
 

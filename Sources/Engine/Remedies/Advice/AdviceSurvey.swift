@@ -1,3 +1,5 @@
+import Checking
+import DesignRules
 import GraphNodes
 import LabEngine
 import Primitives
@@ -8,9 +10,11 @@ import Searching
 /// The search of the unedited design with which all its advice is compared.
 final class AdviceSurvey {
   let behavior: BehaviorBaseline
+  let errors: ErrorBaseline
   private let draft: Draft
   private let options: RunOptions
   private let mostActions: Int
+  private let pace: () -> Pace
   private let checked: SearchReport?
   /// Of a search of every fault, once there was one.
   private var coverage: CoverageReport?
@@ -25,11 +29,13 @@ final class AdviceSurvey {
     guard let checked, checked.faults == 1 else {
       let before = cost
       guard let harms = search(at: nil, within: mostActions) else { return nil }
-      return (HarmBaseline(of: draft.graph, options) { harms }, cost - before)
+      return (HarmBaseline(of: draft.graph, options, pace: pace) { harms }, cost - before)
     }
     guard checked.rounds.stop == nil, checked.sections == nil, checked.actions <= mostActions else { return nil }
     // The check has shown the size, so the search can wait until an edit does some harm.
-    let baseline = HarmBaseline(of: draft.graph, options) { [unowned self] in search(at: nil, within: 2 * mostActions) }
+    let baseline = HarmBaseline(of: draft.graph, options, pace: pace) { [unowned self] in
+      search(at: nil, within: 2 * mostActions)
+    }
     return (baseline, checked.actions)
   }()
 
@@ -38,6 +44,10 @@ final class AdviceSurvey {
     pace: @escaping () -> Pace
   ) {
     behavior = BehaviorBaseline(of: draft.graph, options, pace: pace)
+    let failures = checked?.search?.violations.map(\.failure) ?? []
+    errors = ErrorBaseline(of: draft.graph, options, failures: failures, pace: pace) {
+      Lab.lint(draft.loaded, RuleOptions()).findings
+    }
     self.draft = draft
     self.options = options
     self.checked = checked?.search
@@ -45,13 +55,14 @@ final class AdviceSurvey {
     let isUsual = checked?.search.map { $0.faults == 1 && $0.seeds == 0 && $0.interleavings == nil } == true
     coverage = isUsual ? checked?.coverage : nil
     self.mostActions = mostActions
+    self.pace = pace
   }
 
   /// True if even a few faults cost too much on all loads and with their races.
   var isLarge: Bool { checked.map { $0.rounds.stop != nil || $0.actions > Self.mostActionsWithRaces } ?? false }
 
   func baseline(at sites: Set<NamedFault.Site>, under load: NamedLoad) -> HarmBaseline {
-    HarmBaseline(of: draft.graph, options) { [self] in
+    HarmBaseline(of: draft.graph, options, pace: pace) { [self] in
       search(at: sites, under: isLarge ? load.load(in: deployment.graph) : nil, within: AdviceBudget.trialsOfRun)
     }
   }
@@ -96,6 +107,7 @@ final class AdviceSurvey {
     defer { cost += actions - left }
     let found = FaultSurvey(of: deployment, seed: options.seed, at: sites, under: load, budget: &left)
     coverage = coverage ?? found?.coverage
+    errors.failures += found?.failures ?? []
     return found?.harms
   }
 }

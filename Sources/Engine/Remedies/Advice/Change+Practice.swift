@@ -118,7 +118,7 @@ extension RemedyPattern {
     case .storeThenReply: "queue the request, reply, and do the rest in a worker"
     case .irreversibleStepLast: "move the step behind those that can fail"
     case .namedRun: "derive the id of the run from the key, so that the engine refuses a second start"
-    case .idempotencyKey, .inbox, .conditionalWrite, .claimAndSweep, .deadLetters, .saga: nil
+    case .idempotencyKey, .inbox, .conditionalWrite, .claimAndSweep, .sweep, .deadLetters, .saga: nil
     }
   }
 }

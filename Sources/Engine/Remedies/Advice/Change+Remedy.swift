@@ -19,8 +19,10 @@ extension Change {
 
   /// This edit described for the user: its purpose, and which keys to set where.
   ///
-  /// - Parameter graph: the edited design.
-  package func remedy(in graph: Graph) -> Advice.Remedy {
+  /// - Parameters:
+  ///   - graph: the edited design.
+  ///   - failures: what the check of the unedited design has shown.
+  package func remedy(in graph: Graph, beside failures: [FailureID] = []) -> Advice.Remedy {
     let edits = operations.map { operation in
       switch operation {
       case .set(.path(["expect", "once"]), _, let value): "`\(value.text(isJSON: false))` under `once`"
@@ -48,12 +50,14 @@ extension Change {
     remedy.inPractice = inPractice(in: graph)
     remedy.newParts = newParts(in: graph)
     remedy.drawback = drawback
-    remedy.assumption = assumption
+    remedy.assumption = assumption?.claim
+    remedy.question = question ?? repeatQuestion(beside: failures, in: graph)
     return remedy
   }
 }
 
 extension [Change] {
+  var areSafe: Bool { allSatisfy { $0.question == nil } }
   package var movesSteps: Bool { flatMap(\.operations).contains { if case .move = $0 { true } else { false } } }
   package var onlySetsKeys: Bool { allSatisfy(\.onlySetsKeys) }
 }

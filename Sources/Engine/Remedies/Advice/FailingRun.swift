@@ -1,7 +1,9 @@
+import Checking
 import GraphNodes
 package import LabEngine
 package import Primitives
 import ProgressGraph
+import Properties
 package import Results
 package import Tracing
 
@@ -31,7 +33,7 @@ package struct FailingRun {
 
   init(_ run: RunSpecification, in graph: Graph, _ options: RunOptions) {
     self.init(
-      load: NamedLoad(run.load(in: graph), in: graph), faults: run.faults, choices: run.choices,
+      load: NamedLoad(run.load(in: graph), in: graph), faults: run.faults, choices: run.choices(in: graph),
       options: RunOptions(seed: run.seed ?? options.seed, logs: options.logs))
   }
 
@@ -42,5 +44,22 @@ package struct FailingRun {
     let faults = draft?.following(faults) ?? faults
     guard let read = faults.bound(in: deployment.graph) else { return nil }
     return RunPlan(name: "advice", load: load.load(in: deployment.graph), faults: read, choices: choices, outcome: nil)
+  }
+
+  /// Of this run on another design; nil if it is stopped or does not end, or its faults do not fit or never strike.
+  func judgement(on deployment: Deployment, pace: () -> Pace) -> Judgement? {
+    guard let plan = plan(on: deployment), let run = Replay(plan, on: deployment, seed: options.seed, pace: pace)
+    else { return nil }
+    return run.isComplete && run.unstruck.isEmpty ? run.judgement : nil
+  }
+}
+
+extension RunSpecification {
+  typealias Key = [[String]?]
+
+  /// Equal for two runs with the same faults, load, choices and seed.
+  var key: Key {
+    let draws = [choices.text, load ?? ""] + choices.responseTimes.map(\.text)
+    return [faults.texts, same, starts, draws, seed.map { ["\($0)"] }]
   }
 }

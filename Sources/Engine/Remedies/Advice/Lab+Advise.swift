@@ -42,15 +42,21 @@ extension Lab {
 
   /// Stores suggested edits (advice) with each failure of a check, except the known ones.
   ///
-  /// - Parameter only: the positions of the failures that will be printed; nil for all.
+  /// - Parameters:
+  ///   - only: the positions of the failures that will be printed; nil for all.
+  ///   - notesOtherEndings: whether the advice has `alsoEnds`, which takes a run for each pair of failures.
   /// - Returns: what is left for `lookForFix`.
   @discardableResult
   public static func advise(
     onCheck report: inout GraphReport, of loaded: LoadedGraph, _ options: RunOptions,
-    only: (violations: [Int], scenarios: [Int])? = nil, pace: @escaping () -> Pace = { .goOn }
+    only: (violations: [Int], scenarios: [Int])? = nil, notesOtherEndings: Bool = false,
+    pace: @escaping () -> Pace = { .goOn }
   ) -> AdviceBudget {
     var budget = AdviceBudget(after: report)
-    _ = addAdvice(to: &report, of: loaded, options, only: only, within: &budget, pace: pace)
+    let advised = addAdvice(to: &report, of: loaded, options, only: only, within: &budget, pace: pace)
+    if notesOtherEndings, !advised.isEmpty, let draft = Draft(loaded) {
+      noteOtherEndings(by: advised, of: draft, options, in: &report, pace: pace)
+    }
     return budget
   }
 
@@ -77,6 +83,7 @@ extension Lab {
     )? {
       let goal = RunGoal(failure, allowance: budget.share(among: waiting), pace: pace)
       goal.findings = entry?.diagnostic.map { [$0] } ?? []
+      goal.usual = entry?.violation.map { UsualRemedy(for: $0.blame, against: $0.code) }
       goal.consequences = entry?.consequences.map(\.failure) ?? []
       let advice = goal.advice(
         on: draft, against: symptoms, steps: steps, slack: min(40_000, 4_000 + 10 * steps), survey: survey)
@@ -85,7 +92,7 @@ extension Lab {
       return pace() == .goOn ? (advice, goal.advised) : nil
     }
     for (position, run) in scenarios {
-      let undeclared = run.symptoms.filter { run.expected?.contains($0.code) != true }
+      let undeclared = run.undeclaredSymptoms
       guard !undeclared.isEmpty else { continue }
       let failure = FailingRun(RunSpecification(run), in: draft.graph, options)
       report.scenarios[position].advice =
@@ -93,7 +100,7 @@ extension Lab {
         ? Self.advice(onOverloadOf: run, failure, draft, within: &budget.left, pace: pace)
         : advice(against: undeclared, failure, steps: run.steps)?.0
     }
-    let advised: [(violation: Int, draft: Draft)] = entries.compactMap { entry in
+    return entries.compactMap { entry in
       guard let (position, found) = entry.witness else { return nil }
       var failure = FailingRun(RunSpecification(found), in: draft.graph, options)
       failure.scope = .everyFault
@@ -101,8 +108,6 @@ extension Lab {
       report.search?.violations[position].advice = result?.0
       return result?.0.remedies.isEmpty == false ? result?.1.map { (position, $0) } : nil
     }
-    noteOtherEndings(by: advised, of: draft, options, in: &report, pace: pace)
-    return advised
   }
 
   /// Repeats the run of every other open violation on each advised design, for `Advice.alsoEnds`.
@@ -143,6 +148,8 @@ extension ScenarioReport {
     guard let load, load.isOverloaded else { return false }
     return outcome.contains(.overload) || load.nodes.contains { $0.inVain > 0 && $0.lineTime > load.length }
   }
+
+  var undeclaredSymptoms: [FailureID] { symptoms.filter { expected?.contains($0.code) != true } }
 
   fileprivate var symptoms: [FailureID] { (anomalies.map(\.failure) + failures).withoutRepeats }
 }

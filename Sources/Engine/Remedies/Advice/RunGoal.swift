@@ -20,17 +20,21 @@ final class RunGoal: Goal {
   /// The actions of both so far, and the bound on them.
   private(set) var spent = 0
   private let allowance: Int
+  /// The edited designs that it has run.
+  private(set) var drafts = 0
   /// The findings of rules that the run proves. The edits should end them too.
   var findings: [Diagnostic] = []
   /// The other failures of the run's entry. They do not guide the search, but the advice names those that stay.
   var consequences: [FailureID] = []
+  /// That of the run's blame, which the edits have to fit; nil if it has none.
+  var usual: UsualRemedy?
   private var survey: AdviceSurvey?
   /// False while there is hope of ending all anomalies, since the steps on the way need no search each.
   private var surveysPartialCures = false
   private var hasCutSurvey = false
   private var baseline: HarmBaseline?
-  /// The first harm for which an edit was rejected that would have helped.
-  private var harm: FailureID?
+  /// The first harm or error for which an edit was rejected that would have helped.
+  private var harm: Advice.Obstacle?
   /// The first change of behavior that ruled out such an edit.
   private var ruledOut: BehaviorChange?
   /// The design with the edits of the last advice.
@@ -88,10 +92,13 @@ final class RunGoal: Goal {
       diagnosed = []
       best = compared(best.draft).flatMap { $0.hasSideEffects ? nil : $0 } ?? repaired(start)
     }
+    // Pruning can leave only the edits that were meant to complete another.
+    if usual?.admits(best.draft.changes) == false { best = start }
     advised = best.draft
     let remaining = wanted.filter(best.symptoms.contains)
     let obstacle = remaining.isEmpty ? nil : Diagnosis(best, of: remaining).obstacle ?? obstacleOfSearch
-    let remedies = best.draft.changes.map { $0.remedy(in: best.draft.graph) }
+    let known = self.survey?.errors.failures ?? []
+    let remedies = best.draft.changes.map { $0.remedy(in: best.draft.graph, beside: known) }
     var advice = Advice(remedies, remaining: remaining, obstacle: obstacle)
     if !remedies.isEmpty {
       advice.remainingConsequences = consequences.filter((best.symptoms + best.searchedFailures).contains)
@@ -99,6 +106,8 @@ final class RunGoal: Goal {
     advice.remainingFindings = best.findings.map { findings[$0].code }
     advice.coversEveryFault = !advice.remedies.isEmpty && self.survey?.whole != nil
     advice.behaviorChanges = behaviorChanges(in: best)
+    advice.refusals = max(0, best.refusals - start.refusals)
+    advice.isUsual = usual?.isMade(by: best.draft.changes) ?? true
     if pace() == .goOn {
       advice.behaviorChanges += self.survey?.disabledSteps(in: best.draft, under: failure.load) ?? []
     }
@@ -117,7 +126,7 @@ final class RunGoal: Goal {
 
   private var obstacleOfSearch: Advice.Obstacle? {
     if isSpent || hasCutSurvey { return .budget }
-    return ruledOut.map { .behavior($0) } ?? harm.map { .harm($0) }
+    return ruledOut.map { .behavior($0) } ?? harm
   }
 
   private func repaired(_ start: RunTrial) -> RunTrial {
@@ -137,11 +146,12 @@ final class RunGoal: Goal {
     let situation = Situation(
       problems: trial.problems, structure: trial.draft.changes.filter { $0.kind.scope == .structure })
     guard diagnosed.count < Self.mostDiagnoses, diagnosed.insert(situation).inserted else { return [] }
-    let open = trial.findings.map { findings[$0] }
-    return Proposer.proposals(
+    let open = trial.findings.map { findings[$0] } + trial.newFindings
+    let all = Proposer.proposals(
       against: open.map(\.code) + trial.open.map(\.code.rawValue),
       about: open.flatMap { [$0.subject] + $0.names } + trial.open.flatMap(\.members), in: trial.draft,
       run: trial.open.isEmpty ? nil : Diagnosis(trial, of: trial.open))
+    return all.filter { usual?.admits(trial.draft.changes + $0) ?? true }.safeOnesFirst
   }
 
   func trials(of drafts: some Sequence<Draft>, against problem: RunTrial.Problem, in trial: RunTrial) -> [RunTrial] {
@@ -176,6 +186,7 @@ final class RunGoal: Goal {
   }
 
   private func compared(_ draft: Draft) -> RunTrial? {
+    drafts += 1
     guard let (original, wanted) = target, var trial = run(draft), trial.meetsFaults(of: original) else { return nil }
     guard tryOtherOrders(on: &trial, against: wanted) else { return nil }
     trial.findings = Array(findings.indices)
@@ -184,8 +195,14 @@ final class RunGoal: Goal {
     guard cures, !trial.hasSideEffects else { return trial }
     // The search will not take such an edit, so it needs no other faults.
     guard !behaviorChanges(in: trial).contains(where: \.rulesOut) else { return trial }
-    guard tryOtherFaults(on: &trial, against: failure.scope == .thisRun ? [] : wanted) else { return nil }
-    if !wanted.contains(where: trial.avoidable.contains) { trial.findings = remainingFindings(in: draft) }
+    let linted = Lab.lint(draft.loaded, RuleOptions())
+    trial.newFindings = survey?.errors.newFindings(in: linted) ?? []
+    if let found = trial.newFindings.first {
+      harm = harm ?? .finding(found.code)
+    } else if !tryOtherFaults(on: &trial, against: failure.scope == .thisRun ? [] : wanted) {
+      return nil
+    }
+    if !wanted.contains(where: trial.avoidable.contains) { trial.findings = remainingFindings(in: linted) }
     trial.compare(with: original, removing: wanted)
     return trial
   }
@@ -206,9 +223,8 @@ final class RunGoal: Goal {
     return true
   }
 
-  private func remainingFindings(in draft: Draft) -> [Int] {
-    guard !findings.isEmpty else { return [] }
-    let left = Lab.lint(draft.loaded, RuleOptions()).findings.filter { !$0.isSuppressed }
+  private func remainingFindings(in linted: GraphReport) -> [Int] {
+    let left = linted.findings.filter { !$0.isSuppressed }
     return findings.indices.filter { position in
       let finding = findings[position]
       return left.contains {
@@ -218,7 +234,7 @@ final class RunGoal: Goal {
     }
   }
 
-  /// Adds the runs in which the edited design still has these anomalies, or does new harm. False if the budget ends.
+  /// Adds the runs in which the edited design still has these anomalies, or a new one. False if the budget ends.
   private func tryOtherFaults(on trial: inout RunTrial, against wanted: [FailureID]) -> Bool {
     guard let survey, survey.whole != nil || failure.scope == .everyFault else { return true }
     if baseline == nil {
@@ -241,13 +257,15 @@ final class RunGoal: Goal {
         sites.formUnion(plan.faults.compactMap { FaultText(graph: deployment.graph).named($0).site })
         trial.include(wanted, from: run)
       }
-      let additions = baseline?.additions(in: found.harms) { !$0.isTolerated } ?? []
+      let harms = baseline?.additions(in: found.harms) { !$0.isTolerated } ?? []
+      let errors = found.failing.isEmpty ? found.violations.filter(survey.errors.isNew) : []
+      let additions = harms.map { (failure: $0.harm.failure, run: $0.run) } + errors
       for addition in additions {
         guard let plan = FailingRun(addition.run, in: draft.graph, failure.options).plan(on: deployment)
         else { return false }
         sites.formUnion(addition.run.faults.compactMap(\.site))
-        harm = harm ?? addition.harm.failure
-        trial.include(harm: addition.harm.failure) { [options = failure.options] in
+        harm = harm ?? .harm(addition.failure)
+        trial.include(harm: addition.failure) { [options = failure.options] in
           Lab.execute(deployment, plan, options, recording: true, linksCauses: false, fewRounds: true).trace
         }
       }

@@ -19,12 +19,18 @@ struct RunTrial: Trial {
     case regression
     /// By position in `RunGoal.findings`.
     case finding(Int)
+    /// An error of a design rule that the edits have brought.
+    case newFinding(code: String, subject: String)
   }
 
   let draft: Draft
   private(set) var problems: [Problem] = []
   /// The findings that are left, for `compare`.
   var findings: [Int] = []
+  /// The errors of design rules that the edits have brought, for `compare`.
+  var newFindings: [Diagnostic] = []
+  /// How many of its requests get an error.
+  let refusals: Int
   /// Empty until a search of every fault has shown any.
   var disabledSteps: [BehaviorChange] = []
   /// What a search of faults has shown in this design, whether or not the edits were meant to end it.
@@ -59,6 +65,7 @@ struct RunTrial: Trial {
     // With `busy: wait`, no order lets a second start meet the open run.
     let needsNoHolds = graph.hasRows || draft.changes.contains { $0.kind == .busy }
     unstruck = Set(run.unstruck.filter { !$0.kind.isHold || !needsNoHolds }.map(\.text))
+    refusals = judgement.requests.filter { $0.outcome.told == .error }.reduce(0) { $0 + $1.count }
     mayHaveDurableFailure = run.mayHaveDurableFailure
     let parked = Set(judgement.anomalies.filter { $0.code == .parked }.map(\.root))
     let hasPoison = run.faults.contains(where: \.kind.isPoison)
@@ -106,7 +113,7 @@ struct RunTrial: Trial {
     problems =
       wanted.filter(avoidable.contains).map(Problem.symptom) + added.map(Problem.sideEffect)
       + (isWorse && added.isEmpty ? [.regression] : [])
-    problems += findings.map(Problem.finding)
+    problems += findings.map(Problem.finding) + newFindings.map { .newFinding(code: $0.code, subject: $0.subject) }
   }
 
   /// The anomalies that are still to be removed: those left from the original run, and those that the edits caused.
@@ -114,12 +121,19 @@ struct RunTrial: Trial {
     problems.compactMap {
       switch $0 {
       case .symptom(let symptom), .sideEffect(let symptom): symptom
-      case .regression, .finding: nil
+      case .regression, .finding, .newFinding: nil
       }
     }.withoutRepeats
   }
 
-  var hasSideEffects: Bool { problems.contains { if case .sideEffect = $0 { true } else { $0 == .regression } } }
+  var hasSideEffects: Bool {
+    problems.contains {
+      switch $0 {
+      case .sideEffect, .regression, .newFinding: true
+      case .symptom, .finding: false
+      }
+    }
+  }
 
   /// True if every fault that fired in the original run fires here too. An edit that only dodges a fault is no fix.
   func meetsFaults(of original: RunTrial) -> Bool { unstruck.isSubset(of: original.unstruck) }

@@ -51,7 +51,7 @@ struct RepairStandard {
 
   /// The defects without the warnings.
   func failures(of trial: CheckTrial) -> [Defect] {
-    let errors = trial.report.labProblems.flatMap { [$0] + $0.merged }
+    let errors = trial.report.provenProblems.flatMap { [$0] + $0.merged }
     return defects(of: trial).filter { defect in
       defect.source != .finding || errors.contains { $0.code == defect.code && $0.subject == defect.subject }
     }

@@ -57,8 +57,7 @@ public struct Change: Hashable, Sendable {
   public let subject: String
   let operations: [Operation]
   var burden = Burden.edit
-  /// What it claims about another system or the business, which no run can test. Continues "this assumes that".
-  public internal(set) var assumption: String?
+  var assumption: Assumption?
   /// Nil for a plain setting, such as a timeout.
   public internal(set) var pattern: RemedyPattern?
   /// The YAML anchors through which it changed other parts too. A draft sets them, so they are not compared.
@@ -148,7 +147,7 @@ extension Change.Operation {
 }
 
 extension [Change] {
-  public var assumptions: [String] { compactMap(\.assumption).withoutRepeats }
+  public var assumptions: [String] { compactMap(\.assumption?.claim).withoutRepeats }
 
   /// Such as `an outbox for shop; an idempotency key for mail; retries for web -> shop`. Patterns come first.
   public var title: String {

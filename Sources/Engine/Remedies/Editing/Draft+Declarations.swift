@@ -41,13 +41,13 @@ extension Draft {
   }
 
   /// The same after edits against one anomaly, from the rules and the scenarios alone.
-  func settled(ending code: AnomalyCode, since original: Draft, _ options: RunOptions, pace: @escaping () -> Pace)
+  func settled(ending code: AnomalyCode?, since original: Draft, _ options: RunOptions, pace: @escaping () -> Pace)
     -> Draft
   {
     var report = Lab.lint(loaded, RuleOptions())
     // A long load takes seconds, which only one that declares this anomaly is worth.
     for scenario in graph.scenarios {
-      guard let outcome = scenario.outcome, !scenario.load.isCharted || outcome.contains(code),
+      guard let outcome = scenario.outcome, !scenario.load.isCharted || code.map(outcome.contains) == true,
         let plan = Lab.plan(graph, scenario: scenario.name, faults: [])
       else { continue }
       report.scenarios += Lab.run(loaded, plan, options, isTold: false) { _ in pace() }.scenarios

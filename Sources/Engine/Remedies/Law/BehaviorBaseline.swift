@@ -104,8 +104,10 @@ final class BehaviorBaseline {
     let work = original.changedWork(in: edited, shared: shared) { work in
       probe.shared.map { field in work.steps.allSatisfy { fields.isOnce($0, per: field) } } ?? false
     }
+    // To refuse the second of two requests for one thing is a price, which `changedAnswers` names.
+    let stops = original.haltedWork(in: edited) + (probe.shared == nil ? original.failedWork(in: edited) : [])
     // Where the second request goes wrong, its answer is part of the problem.
-    return work + (probe.shared == nil || original.isSound ? original.changedAnswers(in: edited) : [])
+    return work + stops + (probe.shared == nil || original.isSound ? original.changedAnswers(in: edited) : [])
   }
 
   // MARK: Runs of the original

@@ -1,5 +1,6 @@
 import Primitives
 import ProgressGraph
+import Properties
 import Results
 import Text
 
@@ -47,6 +48,20 @@ extension ObservedBehavior {
     edited.refusals.filter { refusal in
       anomalies.contains { $0.code == .state && $0.subject.hasPrefix(refusal.counter + "=") }
     }.map(\.request)
+  }
+
+  /// Dead letters are the place for a record that the design itself refuses with `fail`, so that one may be parked.
+  func haltedWork(in edited: Self) -> [BehaviorChange] {
+    func adds(_ result: RequestResult) -> Bool { edited.results.contains(result) && !results.contains(result) }
+    return adds(.parked) && !hasFailedRequest || adds(.waiting) ? [.parksWork] : []
+  }
+
+  func failedWork(in edited: Self) -> [BehaviorChange] {
+    guard isSound else { return [] }
+    return exchanges.filter { before in
+      let after = edited.exchange(with: before.callee, for: before.root).flatMap { edited.exchanges[$0].answers.last }
+      return after?.isError == true && !before.answers.contains(where: \.isError)
+    }.map { .failsWork(caller: $0.caller) }
   }
 
   func changedAnswers(in edited: Self) -> [BehaviorChange] {

@@ -49,6 +49,8 @@ struct ObservedBehavior {
   private(set) var redeliversRefusal = false
   let isComplete: Bool
   let anomalies: [FailureID]
+  /// What became of its requests.
+  let results: [RequestResult]
 
   /// By root: the node at which it started, and its latest `fail`. For lookup only.
   private var origins: [UInt64: NodeID] = [:]
@@ -63,6 +65,7 @@ struct ObservedBehavior {
     let judgement = run.execution.judgement
     isComplete = run.execution.isComplete
     isDisturbed = run.execution.rest == nil
+    results = judgement.requests.map(\.outcome.result)
     anomalies =
       judgement.anomalies.map { FailureID($0, in: index.graph) }
       + judgement.violations.map { FailureID($0.cause, in: index.graph) }

@@ -14,7 +14,11 @@ enum PatternParts {
   }
 
   static func outbox(_ write: YamlValue, to channel: String, _ kind: ChannelKind) -> YamlValue {
-    ["tx": [write, [kind == .queue ? "send" : "publish": .string(channel)]]]
+    ["tx": [write, message(to: channel, kind)]]
+  }
+
+  static func message(to channel: String, _ kind: ChannelKind) -> YamlValue {
+    [kind == .queue ? "send" : "publish": .string(channel)]
   }
 
   /// A conditional write that ends its handler if it is refused. From `missing`, it is a unique insert.
@@ -28,7 +32,12 @@ enum PatternParts {
     _ kind: ChannelKind
   ) -> YamlValue {
     let release = outbox(claim(row, from: claimed, to: released, orStop: "moved on"), to: channel, kind)
-    let scan: YamlValue = ["scan": .string(row), "in": [claimed], "older": .duration(age), "do": [release]]
+    return sweeper(of: row, in: claimed, after: age, doing: release)
+  }
+
+  /// A node that does one step for each row that has been in a state for too long.
+  static func sweeper(of row: String, in state: YamlValue, after age: SimDuration, doing step: YamlValue) -> YamlValue {
+    let scan: YamlValue = ["scan": .string(row), "in": [state], "older": .duration(age), "do": [step]]
     return ["trigger": "every 5m", "do": [scan]]
   }
 

@@ -15,7 +15,9 @@ extension Proposer {
       var moves: Proposal = []
       if let target = passed.last(where: { index.changesSomething($0) || index.canRefuse($0) }) {
         var move = Change(.lastStep, subject(of: step), [.move(graph.part(step), behind: graph.part(target))])
-        move.assumption = "nothing in \(labels(of: passed.filter { $0 <= target })) needs \(labels(of: [step])) first"
+        let (earlier, moved) = (labels(of: passed.filter { $0 <= target }), labels(of: [step]))
+        move.assumption = Assumption(
+          "nothing in \(earlier) needs \(moved) first", ask: "can \(earlier) come before \(moved)?")
         moves = [move]
       }
       let isLastNotice = finality(of: step) == .notice && siblings(of: step).last(where: index.actsOutside) == step

@@ -29,7 +29,7 @@ extension Proposer {
     else { return nil }
     let between = earlier.filter { $0 > commit }
     var operations = committing(graph.part(message), with: [commit])
-    var assumption: String?
+    var assumption: Assumption?
     if between.allSatisfy(isReply) {
       guard !between.isEmpty || graph[commit].verb.isTransaction else { return nil }
       operations = between.map { .move(graph.part($0), behind: graph.part(message)) } + operations
@@ -42,7 +42,9 @@ extension Proposer {
       let readsBack = index.work(of: between).contains {
         if case .read(let name, _, _) = graph[$0].verb { written.contains(name) } else { false }
       }
-      assumption = "nothing in \(labels(of: between)) needs \(labels(of: [commit])) first"
+      assumption = Assumption(
+        "nothing in \(labels(of: between)) needs \(labels(of: [commit])) first",
+        ask: "can \(labels(of: between)) come before \(labels(of: [commit]))?")
       guard areQueries, !readsBack, !between.allSatisfy(fitsTransaction), !index.canRefuse(commit) else { return nil }
       operations = [.move(graph.part(commit), behind: graph.part(previous))] + operations
     }
@@ -244,10 +246,11 @@ extension Proposer {
     }
   }
 
-  private func assumption(deferring steps: [StepID]) -> String? {
+  private func assumption(deferring steps: [StepID]) -> Assumption? {
     let awaited = awaitedSteps(among: steps).filter(index.changesSomething)
     return awaited.first.map { first in
-      "the answer of `\(clipped(graph[graph.node(of: first)].name))` needs no result of \(labels(of: awaited))"
+      let (node, work) = ("`\(clipped(graph[graph.node(of: first)].name))`", labels(of: awaited))
+      return Assumption("the answer of \(node) needs no result of \(work)", ask: "may \(node) answer before \(work)?")
     }
   }
 

@@ -20,6 +20,7 @@ extension Proposer {
       case .irreversibleStepLast: irreversibleStepsLast
       case .namedRun: namedRuns
       case .claimAndSweep: sweeps
+      case .sweep: resendingSweeps
       case .deadLetters: readers.map(deadLetters(for:))
       case .saga: undos
       }
@@ -64,7 +65,9 @@ extension Proposer {
       ]
       return windows.map { window in
         var memory = Change(.dedupWindow, node.name, [window]).named(.namedRun)
-        memory.assumption = "the engine of `\(clipped(node.name))` refuses the id of a run that has ended"
+        memory.assumption = Assumption(
+          "the engine of `\(clipped(node.name))` refuses the id of a run that has ended",
+          ask: "does the engine of `\(clipped(node.name))` refuse the id of a run that has ended?")
         return names + [memory]
       }
     }

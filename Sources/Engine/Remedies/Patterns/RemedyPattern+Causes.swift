@@ -15,7 +15,7 @@ extension RemedyPattern {
   static func against(rule code: String) -> [Self] {
     guard let guide = RuleBook.guide(to: code) else { return [] }
     if guide.cause == .race { return againstRaces }
-    if guide.cause == .splitWork { return [.outbox] }
+    if guide.cause == .splitWork { return [.outbox, .sweep] }
     if guide.cause == .repetition, guide.remedies.contains(.transaction) { return againstRepeats }
     if guide.anomalies == [.saga] { return [.irreversibleStepLast, .uniqueInsert, .outbox] }
     if guide.remedies.contains(.deadLetters) { return [.deadLetters] }
@@ -31,7 +31,7 @@ extension RemedyPattern {
     let causes: [(applies: Bool, patterns: [Self])] = [
       (startsSecondRun, [.namedRun]), (isRace, againstRaces), (!isRace && run.repeatsWorkByDesign, againstRepeats),
       (run.isPoisoned && run.shows(.stuck, .lost), [.deadLetters]), (splitsWork, againstSplitWork),
-      (run.unsweptRow != nil, [.claimAndSweep]),
+      (run.unsweptRow != nil, [.claimAndSweep]), (run.showsUnfinishedWork, [.sweep]),
     ]
     return causes.filter(\.applies).flatMap(\.patterns)
   }

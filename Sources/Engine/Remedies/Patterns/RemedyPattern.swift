@@ -3,7 +3,7 @@ import DesignRules
 /// A remedy that engineers know by name. The raw value is its identifier in JSON.
 public enum RemedyPattern: String, CaseIterable, Sendable {
   case idempotencyKey, outbox, inbox, uniqueInsert, conditionalWrite, storeThenReply, irreversibleStepLast, namedRun
-  case claimAndSweep, deadLetters, saga
+  case claimAndSweep, sweep, deadLetters, saga
 
   public var name: String {
     switch self {
@@ -16,6 +16,7 @@ public enum RemedyPattern: String, CaseIterable, Sendable {
     case .irreversibleStepLast: "irreversible step last"
     case .namedRun: "named run"
     case .claimAndSweep: "claim and sweep"
+    case .sweep: "sweep"
     case .deadLetters: "dead letters"
     case .saga: "saga"
     }
@@ -25,7 +26,7 @@ public enum RemedyPattern: String, CaseIterable, Sendable {
   var phrase: String {
     switch self {
     case .idempotencyKey, .outbox, .inbox: "an \(name)"
-    case .uniqueInsert, .conditionalWrite, .namedRun, .saga: "a \(name)"
+    case .uniqueInsert, .conditionalWrite, .namedRun, .sweep, .saga: "a \(name)"
     case .storeThenReply, .irreversibleStepLast, .claimAndSweep: "\"\(name)\""
     case .deadLetters: name
     }

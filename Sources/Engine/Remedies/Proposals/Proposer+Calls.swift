@@ -176,7 +176,9 @@ extension Proposer {
     var change = Change(kind == .queue ? .queue : .event, subject(of: wired.step), operations)
     if graph[wired.from].kind == .client {
       change.burden = .newInterface
-      change.assumption = "`\(clipped(graph[wired.from].name))` can reach the broker, and needs no answer"
+      change.assumption = Assumption(
+        "`\(clipped(graph[wired.from].name))` can reach the broker, and needs no answer",
+        ask: "can `\(clipped(graph[wired.from].name))` reach the broker, and do without an answer?")
     }
     return change
   }

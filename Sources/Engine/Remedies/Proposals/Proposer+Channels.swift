@@ -55,14 +55,18 @@ extension Proposer {
     let parking = Change(.deadLetters, queue.subject, settings)
     if let join = index.consumptions(of: id).map(\.node).first(where: isJoin) {
       var change = parking.costing(.lastResort)
-      change.assumption = "`\(clipped(join.name))` still finds the partner of a record that is redriven"
+      change.assumption = Assumption(
+        "`\(clipped(join.name))` still finds the partner of a record that is redriven",
+        ask: "does `\(clipped(join.name))` still find the partner of a record that is redriven?")
       return change
     }
     guard let key = neededOrder(of: id).map({ clipped(graph[$0]) }) else { return parking }
     let note = "a redriven record must not overwrite a later one with its \(key)"
     let comment = Change.Operation.annotate(.channel(graph[id].name), "dlq", heading: "in code", note)
     var change = Change(.deadLetters, parking.subject, parking.operations + [comment])
-    change.assumption = "the consumers of `\(clipped(graph[id].name))` tolerate records of one `\(key)` out of order"
+    change.assumption = Assumption(
+      "the consumers of `\(clipped(graph[id].name))` tolerate records of one `\(key)` out of order",
+      ask: "may records of one `\(key)` in `\(clipped(graph[id].name))` be handled out of order?")
     return expectedOrder(of: id) == nil ? change : change.costing(.lastResort)
   }
 
@@ -208,7 +212,9 @@ extension Proposer {
 
   func endlessRetention(of channel: String) -> Change {
     var change = Change(.retention, channel, [.set(.channel(channel), "retention", "forever")])
-    change.assumption = "`\(clipped(channel))` keeps each message until it is done, as a table of jobs does"
+    change.assumption = Assumption(
+      "`\(clipped(channel))` keeps each message until it is done, as a table of jobs does",
+      ask: "does `\(clipped(channel))` keep each message until it is done?")
     return change
   }
 
@@ -317,7 +323,9 @@ extension Proposer {
       // It is the default, but without it the edit would not say what to configure.
       if kind == .log, own.contains(where: { $0.key == "acks" }) { entries.append(("acks", "all")) }
       var change = set("log", .map(entries.map { .init(key: $0, value: .word($1)) }), on: id, kind)
-      change.assumption = "your \(graph[id].product ?? "broker") can be configured like this"
+      change.assumption = Assumption(
+        "your \(graph[id].product ?? "broker") can be configured like this",
+        ask: "can your \(graph[id].product ?? "broker") be configured like this?")
       return kept.count < log.settings.count ? [change] : []
     }
     return [setting(own, .sync), log.protocol == .raft ? [] : setting(own.filter { $0.key == "replicas" }, .log)]

@@ -23,7 +23,9 @@ extension Proposer {
     readers.flatMap { reading -> [Proposal] in
       guard reading.reader.skipsFailures || reading.reader.onError == .later else { return [] }
       var retry = set("on_error", "retry", on: reading, .retryInPlace)
-      retry.assumption = "the code of `\(clipped(reading.node.name))` tries a failed record again before it goes on"
+      retry.assumption = Assumption(
+        "the code of `\(clipped(reading.node.name))` tries a failed record again before it goes on",
+        ask: "can `\(clipped(reading.node.name))` try a failed record again before it goes on?")
       let edited = Proposer(draft.making([retry]), about: [])
       let retrying = Consumption(of: reading.reader.channel, by: reading.handler, in: edited.graph)
       // Without a limit, one bad record would stop its partition, where it used to be skipped.
@@ -48,7 +50,9 @@ extension Proposer {
   var resumptions: [Proposal] {
     nodes.filter { graph[$0].abandonsRuns }.map { node in
       var change = set("on_restart", "resume", on: node, .resume)
-      change.assumption = "your code finds the open runs of `\(clipped(graph[node].name))`, and resumes them"
+      change.assumption = Assumption(
+        "your code finds the open runs of `\(clipped(graph[node].name))`, and resumes them",
+        ask: "can your code find the open runs of `\(clipped(graph[node].name))`, and resume them?")
       return [change]
     }
   }

@@ -89,11 +89,15 @@ extension Proposer {
     let callee = graph[graph[handler].node]
     let replay = set("work", .word(WorkControl.idempotent.rawValue), on: graph[handler].node, .idempotent)
     guard replay.isFeasible(in: graph) else {
-      retry.assumption = "the client can tell when `\(clipped(callee.name))` refuses a retry of work that it has done"
+      retry.assumption = Assumption(
+        "the client can tell when `\(clipped(callee.name))` refuses a retry of work that it has done",
+        ask: "can the client tell when `\(clipped(callee.name))` refuses a retry of work that it has done?")
       return retry.costing(.lastResort)
     }
     var both = Change(.retry, retry.subject, retry.operations + replay.operations)
-    both.assumption = "each request has an id, under which `\(clipped(callee.name))` stores its answer for a retry"
+    both.assumption = Assumption(
+      "each request has an id, under which `\(clipped(callee.name))` stores its answer for a retry",
+      ask: "does each request have an id, under which `\(clipped(callee.name))` can store its answer?")
     return both
   }
 

@@ -97,15 +97,19 @@ extension Proposer {
     }
     var change = Change(.key, subject(of: steps[0]), operations)
     if let item {
-      change.assumption =
-        "the real key joins `\(clipped(graph[item.name]))` with the request's id, and the receiver drops a repeat"
+      change.assumption = Assumption(
+        "the real key joins `\(clipped(graph[item.name]))` with the request's id, and the receiver drops a repeat",
+        ask: "does the receiver drop a repeated key made of `\(clipped(graph[item.name]))` and the request's id?")
     } else if let shared = countingField(at: id) ?? statedField(ofProviderCall: id) {
-      change.assumption =
-        "requests with one `\(clipped(graph[shared]))` are the same work, and the second may be dropped"
+      change.assumption = .oneOperation(per: graph[shared])
     } else if neededKey(at: id) == nil, let name = index.name(spelled: field), fields.groupsRequests(name) {
-      change.assumption = "no two requests have the same `\(clipped(field))`, and the receiver drops a repeated key"
+      change.assumption = Assumption(
+        "no two requests have the same `\(clipped(field))`, and the receiver drops a repeated key",
+        ask: "is `\(clipped(field))` one operation, and does the receiver drop a repeated key?")
     } else if case .effect = graph[id].verb {
-      change.assumption = "the receiver of a keyed `effect` drops a repeat"
+      change.assumption = Assumption(
+        "the receiver of a keyed `effect` drops a repeat",
+        ask: "does the receiver of `\(clipped(graph[id].label))` drop a repeated key?")
     }
     return change
   }
@@ -141,7 +145,9 @@ extension Proposer {
       }
       let keys = keyed.map { Change.Operation.set(graph.part($0), "key", .string(field)) }
       var change = Change(.key, subject(of: first), [.set(graph.part(group), "by", .string(field))] + keys)
-      change.assumption = "each \(noun) is work of its own, and has an id that a retry keeps"
+      change.assumption = Assumption(
+        "each \(noun) is work of its own, and has an id that a retry keeps",
+        ask: "is each \(noun) work of its own, with an id that a retry keeps?")
       return [change]
     }
   }
@@ -212,11 +218,17 @@ extension Proposer {
       ownKey == nil
       ? Change(.key, subject(of: id), [.set(graph.part(id), "key", key), count])
       : Change(.counting, graph[effect], [count])
-    change.assumption =
-      "two requests with one `\(clipped(graph[field]))` each deserve their `\(clipped(graph[effect]))`"
-    guard ownKey == nil else { return change }
-    change.assumption? += " (if not, write `{\(clipped(graph[effect])): \(clipped(graph[field]))}` under `\(entry[1])`)"
-    if case .effect = graph[id].verb { change.assumption? += ", and its receiver drops a repeated key" }
+    let (requests, work) = ("two requests with one `\(clipped(graph[field]))`", "`\(clipped(graph[effect]))`")
+    var (claim, question) = ("\(requests) each deserve their \(work)", "do \(requests) each deserve their \(work)")
+    if ownKey == nil {
+      let otherwise = " (if not, write `{\(clipped(graph[effect])): \(clipped(graph[field]))}` under `\(entry[1])`)"
+      (claim, question) = (claim + otherwise, question + otherwise)
+    }
+    if ownKey == nil, case .effect = graph[id].verb {
+      claim += ", and its receiver drops a repeated key"
+      question += ", and does its receiver drop a repeated key"
+    }
+    change.assumption = Assumption(claim, ask: question + "?")
     return change
   }
 
@@ -233,7 +245,7 @@ extension Proposer {
     let field = YamlValue.string(graph[key])
     guard let entry = plainEntry(of: effect) else { return set("key", field, on: id, .key) }
     var change = Change(.counting, graph[effect], [.set(entry, to: [graph[effect]: field])])
-    change.assumption = "requests with one `\(clipped(graph[key]))` are the same work, and the second may be dropped"
+    change.assumption = .oneOperation(per: graph[key])
     return change
   }
 
@@ -257,7 +269,9 @@ extension Proposer {
       operations += key(identity, on: calls[0]).operations
     }
     var change = Change(.providerKeys, graph[provider].name, operations)
-    change.assumption = "the real `\(clipped(graph[provider].name))` accepts idempotency keys"
+    change.assumption = Assumption(
+      "the real `\(clipped(graph[provider].name))` accepts idempotency keys",
+      ask: "does the real `\(clipped(graph[provider].name))` accept idempotency keys?")
     return change
   }
 

@@ -40,9 +40,9 @@ extension Proposer {
       operations = uses.map { .set(graph.part($0), "row", value) }
     }
     var change = Change(.rowField, graph[row], operations)
-    change.assumption =
-      "one `\(clipped(graph[access.field]))` may have several `\(clipped(graph[row]))` rows, "
-      + "one for each `\(clipped(graph[field]))`"
+    let owner = "one `\(clipped(graph[access.field]))`"
+    let rows = "several `\(clipped(graph[row]))` rows, one for each `\(clipped(graph[field]))`"
+    change.assumption = Assumption("\(owner) may have \(rows)", ask: "may \(owner) have \(rows)?")
     return change
   }
 }

@@ -128,7 +128,8 @@ extension Proposer {
     let invented = effects.filter { compensation(of: $0) == nil }
     guard !invented.isEmpty else { return undo }
     var change = undo.costing(.newPart)
-    change.assumption = "\(labels(of: invented)) can be taken back"
+    change.assumption = Assumption(
+      "\(labels(of: invented)) can be taken back", ask: "can \(labels(of: invented)) be taken back?")
     let outside = invented.filter(index.isOutsideEffect)
     if !outside.isEmpty {
       change.burden = outside.contains { finality(of: $0) == .notice } ? .lastResort : .newCapability

@@ -96,7 +96,12 @@ extension Proposer {
     let operations = access.otherwise == nil ? [from, .set(part, "else", fallback)] : [from]
     var change = Change(.transition, graph[row.name], operations)
     if sources == [.missing], reads.isEmpty, !graph.workflow.unique.contains(access.field) {
-      change.assumption = "a second request with one `\(clipped(graph[access.field]))` is a repeat, and may be dropped"
+      change.assumption = .oneOperation(per: graph[access.field])
+    } else if access.otherwise == nil {
+      // The row then keeps what the first writer put there, which may be an attempt that broke off.
+      let name = "`\(clipped(graph[row.name]))`"
+      change.assumption = Assumption(
+        "a write that \(name) refuses may be dropped", ask: "is the earlier value of \(name) the one to keep?")
     }
     return warningIfLate(change, guarding: write, by: "from")
   }
@@ -129,7 +134,9 @@ extension Proposer {
     let note = "if this write is refused, take back \(labels(of: effects).filter { $0 != "`" })"
     let operations = change.operations + [.annotate(graph.part(write), key, heading: "in code", note)]
     var late = Change(change.kind, change.subject, operations).named(change.pattern).costing(.lastResort)
-    late.assumption = "\(labels(of: effects)) is taken back if the write is refused"
+    late.assumption = Assumption(
+      "\(labels(of: effects)) is taken back if the write is refused",
+      ask: "can your code take back \(labels(of: effects)) if the write is refused?")
     return late
   }
 
@@ -179,7 +186,7 @@ extension Proposer {
       let (row, name) = (graph.rows[position], graph[graph.rows[position].name])
       // No other node can scan a row with `in`.
       guard row.owner == nil, index.node(named: "\(name)-sweeper") == nil else { return nil }
-      let age = max((coupling.slowest.work[handler.index] ?? .zero).withMargin, .seconds(600))
+      let age = sweepAge(of: [handler])
       let node = PatternParts.sweeper(
         of: name, from: row.value(of: claimed), to: row.value(of: earlier), after: age, channel: channel.name,
         channel.kind)

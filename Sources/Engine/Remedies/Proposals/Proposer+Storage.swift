@@ -20,7 +20,9 @@ extension Proposer {
       let lengths = delays.compactMap { $0?.finite }.map { max($0, expires).withMargin }.sorted()
       var endless = Change(.noExpiry, name, [.remove(["rows", name, "expires"])])
       endless.burden = .lastResort
-      endless.assumption = "there is room to keep every `\(clipped(name))` row forever"
+      endless.assumption = Assumption(
+        "there is room to keep every `\(clipped(name))` row forever",
+        ask: "is there room to keep every `\(clipped(name))` row forever?")
       return lengths.map { [Change(.expiry, name, [.set(["rows", name, "expires"], to: .duration($0))])] } + [[endless]]
     }
   }
@@ -82,7 +84,9 @@ extension Proposer {
     }
     let settings = earlier + commitsWithOffsets(job) + [set("work", "idempotent", on: job, .idempotent)]
     var change = Change(settings[0].kind, graph[job].name, settings.flatMap(\.operations))
-    change.assumption = "the code of `\(clipped(graph[job].name))` keeps the ids of its records, and drops a repeat"
+    change.assumption = Assumption(
+      "the code of `\(clipped(graph[job].name))` keeps the ids of its records, and drops a repeat",
+      ask: "can `\(clipped(graph[job].name))` keep the ids of its records, and drop a repeat?")
     return change
   }
 }

@@ -30,7 +30,9 @@ extension Proposer {
       let unkeyed = own.filter { graph[$0].effect != nil && index.isOutsideEffect($0) && graph[$0].verb.key == nil }
       if control == .idempotent, !unkeyed.isEmpty {
         // The node's own record cannot cover a crash between the effect and that record.
-        change.assumption = "the receiver of \(labels(of: unkeyed)) drops a repeat by the id of the request"
+        change.assumption = Assumption(
+          "the receiver of \(labels(of: unkeyed)) drops a repeat by the id of the request",
+          ask: "does the receiver of \(labels(of: unkeyed)) drop a repeat by the id of the request?")
         change.burden = .newPart
       }
       return [change]
@@ -77,7 +79,9 @@ extension Proposer {
     let name = graph[node].name
     let note = "it goes on after a timeout: show the request as pending and send no new one"
     var late = Change(change.kind, name, change.operations + [.annotate(.node(name), key, heading: "in code", note)])
-    late.assumption = "the callers of `\(clipped(name))` treat a timeout as pending, not as a failure"
+    late.assumption = Assumption(
+      "the callers of `\(clipped(name))` treat a timeout as pending, not as a failure",
+      ask: "do the callers of `\(clipped(name))` treat a timeout as pending, not as a failure?")
     return late
   }
 
@@ -235,7 +239,12 @@ extension Proposer {
         var change = set("transaction_timeout", length.map(YamlValue.duration) ?? "none", on: id, .guarantee)
         change.assumption =
           length == nil
-          ? "no outage outlasts the real transaction timeout" : "the broker lets a transaction stay open that long"
+          ? Assumption(
+            "no outage outlasts the real transaction timeout",
+            ask: "does the real transaction timeout outlast every outage?")
+          : Assumption(
+            "the broker lets a transaction stay open that long",
+            ask: "does the broker let a transaction stay open that long?")
         return change
       }
       guard let current = graph[id].transactionTimeout ?? graph[id].openTransactionLimit else { return [] }

@@ -18,7 +18,9 @@ extension Proposer {
         }
       guard node.busy != .wait, !hasCancellation, let field = node.serial else { return nil }
       var change = Change(.busy, node.name, [.set(["nodes", node.name, "serial", "busy"], to: "wait")])
-      change.assumption = "new work for one `\(clipped(graph[field]))` may wait until the open run has ended"
+      change.assumption = Assumption(
+        "new work for one `\(clipped(graph[field]))` may wait until the open run has ended",
+        ask: "may new work for one `\(clipped(graph[field]))` wait until the open run has ended?")
       return [change]
     }
   }
@@ -37,7 +39,9 @@ extension Proposer {
           return nil
         }
         var change = set("recorded", "true", on: step, .recorded)
-        change.assumption = "the real `\(clipped(node.name))` stores its decision before it acts, and repeats it"
+        change.assumption = Assumption(
+          "the real `\(clipped(node.name))` stores its decision before it acts, and repeats it",
+          ask: "can `\(clipped(node.name))` store its decision before it acts, and repeat it?")
         return change
       }
     }
@@ -51,7 +55,9 @@ extension Proposer {
           return []
         }
         var change = set("recorded", "true", on: step, .recorded)
-        change.assumption = "the real `\(clipped(graph[node].name))` stores its decision before it acts, and repeats it"
+        change.assumption = Assumption(
+          "the real `\(clipped(graph[node].name))` stores its decision before it acts, and repeats it",
+          ask: "can `\(clipped(graph[node].name))` store its decision before it acts, and repeat it?")
         return [change] + keys(toRepeat: [step])
       }
     }

@@ -128,7 +128,7 @@ final class Proposer: ChangeSource {
       case .lock: locks
       case .isolation: isolations
       case .transition: transitions
-      case .sweep: sweeps
+      case .sweep: sweeps + resendingSweeps
       case .lockLease: lockLeases
       case .pinned: pins
       case .busy: waitingStarts

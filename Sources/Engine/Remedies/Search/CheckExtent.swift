@@ -4,6 +4,8 @@ import Checking
 /// budget still gives some edits.
 public enum CheckExtent: String, Sendable {
   case rules, withoutFaults, withoutRaces, whole
+  /// Only for the edits against one entry, which `EntryTrials` has tried.
+  case replays
 
   /// Continues "tried".
   public var words: String {
@@ -11,6 +13,7 @@ public enum CheckExtent: String, Sendable {
     case .rules: "against the design rules, the scenarios and a few runs without faults"
     case .withoutFaults: "against the design rules, the scenarios and the runs without faults"
     case .withoutRaces: "under single faults without races"
+    case .replays: "against the design rules, by replays of the entry's runs, and by a few runs without faults"
     case .whole: "under single faults and races"
     }
   }

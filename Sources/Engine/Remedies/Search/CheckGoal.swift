@@ -15,11 +15,13 @@ struct CheckTrial: Trial, Sendable {
   let defects: [Defect]
   /// Set by a full check. For any other trial, ask `CheckGoal.behaviorChanges(in:)`.
   var behaviorChanges: [BehaviorChange] = []
+  /// Set by a full check. For any other trial, ask `CheckGoal.addsError`.
+  var addsError = false
 
   var problems: [Defect.Identity] { defects.map(\.identity) }
   var harmCount: Int { defects.count { $0.source == .harm } }
   var addsHarm: Bool { harmCount > 0 }
-  var isOfferable: Bool { !addsHarm && !behaviorChanges.contains(where: \.rulesOut) }
+  var isOfferable: Bool { !addsHarm && !addsError && !behaviorChanges.contains(where: \.rulesOut) }
 }
 
 /// Guides the search of `headway fix`: an edited design succeeds if it passes `headway check`.
@@ -66,7 +68,7 @@ final class CheckGoal: Goal {
   var avoided: [Change] = []
   /// Call `begin` again after a change.
   var extent = CheckExtent.whole {
-    didSet { (reports, baseline) = ([:], nil) }
+    didSet { (reports, baseline, errors) = ([:], nil, nil) }
   }
   private(set) var runs = 0
   private(set) var drafts = 0
@@ -74,6 +76,7 @@ final class CheckGoal: Goal {
   private var draftsRead = 0
   /// Nil until `begin`.
   private(set) var baseline: HarmBaseline?
+  private var errors: ErrorBaseline?
   private var reference: Reference?
   private let crew: any Crew
   /// A callback that is given the number of runs so far, and answers whether the search should go on.
@@ -274,6 +277,7 @@ final class CheckGoal: Goal {
     guard isUsable else { return nil }
     var checked = trial(draft, report, isWhole: extent == .whole)
     checked.behaviorChanges = behaviorChanges(of: draft) + disabledSteps(in: checked)
+    checked.addsError = addsError(checked)
     return isStopped && !draft.changes.isEmpty ? nil : checked
   }
 
@@ -298,8 +302,11 @@ final class CheckGoal: Goal {
     if hasLongCheck { witnesses.formUnion(lostMessagesThatRepeatWork(in: original)) }
     keepBehavior(of: draft)
     reference?.coverage = original.coverage
+    let failures = original.search?.violations.map(\.failure) ?? []
+    let paceNow = { [unowned self] in pace(runs) }
+    errors = ErrorBaseline(of: draft.graph, request.run, failures: failures, pace: paceNow) { original.findings }
     // The report of `check` itself has no harms.
-    baseline = HarmBaseline(of: draft.graph, request.run) { [unowned self] in
+    baseline = HarmBaseline(of: draft.graph, request.run, pace: paceNow) { [unowned self] in
       (original.search?.harms.isEmpty == false ? original : check(draft)).search?.harms
     }
     guard !witnesses.isEmpty else { return }
@@ -375,6 +382,14 @@ final class CheckGoal: Goal {
   func addsCause(_ trial: CheckTrial) -> Bool {
     let additions = baseline?.additions(in: trial.report.search?.harms ?? []) { $0.hasFixedSubject && !$0.isTolerated }
     return additions?.isEmpty == false
+  }
+
+  /// True if the edited design fails in a way in which the unedited one does not, whatever the criteria ask for.
+  func addsError(_ trial: CheckTrial) -> Bool {
+    guard let errors else { return false }
+    let violations = (trial.report.search?.violations ?? []).filter { !$0.isDeclared && $0.isEvidence != true }
+    return !errors.newFindings(in: trial.report).isEmpty
+      || violations.contains { errors.isNew($0.failure, in: RunSpecification($0)) }
   }
 
   private func options(for draft: Draft?) -> CheckOptions {

@@ -119,8 +119,8 @@ struct AcceptanceCriteria: Sendable {
     known = Set(original.unmergedProblems.compactMap(Self.finding).map(\.identity))
     let major = original.unmergedProblems.filter { $0.severity >= failOn }
     minor = known.subtracting(major.compactMap(Self.finding).map(\.identity))
-    // Only a full check has the runs by which a tolerance with `under` accepts a finding.
-    if draft.graph.expectations.toleratesByFault {
+    // Only a full check has the runs by which a tolerance can accept a finding.
+    if !draft.graph.expectations.tolerate.isEmpty {
       let accepted = original.unmergedProblems.filter(\.isWaived).map {
         Defect.Identity(source: .finding, code: $0.code, subject: $0.subject)
       }
@@ -159,6 +159,15 @@ struct AcceptanceCriteria: Sendable {
     }
     let bound = report.isOpen ? [Defect(source: .bound, code: "", subject: report.name)] : []
     return ranked.sorted { $0.rank < $1.rank }.map(\.defect).filter(counts) + bound
+  }
+
+  /// One for each of these problems of the report.
+  func defects(among problems: [Problem], in report: GraphReport) -> [Defect] {
+    problems.compactMap { problem in
+      var defect = defects(of: problem, in: report, isWhole: true).first
+      defect?.expectations = problem.expectations
+      return defect
+    }
   }
 
   private func defects(of problem: Problem, in report: GraphReport, isWhole: Bool) -> [Defect] {

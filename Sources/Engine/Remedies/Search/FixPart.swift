@@ -28,10 +28,10 @@ public struct ProblemFix: Sendable {
   init(_ fix: Fix, since report: GraphReport) {
     _whole = Boxed(wrappedValue: fix)
     (title, edit) = (fix.changes.isEmpty ? Fix.declarations : fix.changes.title, DesignEdit(fix))
-    ends = report.labProblems.filter { $0.isMissing(in: fix.report) }
+    ends = report.provenProblems.filter { $0.isMissing(in: fix.report) }
     assumptions = fix.changes.assumptions
     isLastResort = fix.changes.hasLastResort
-    adds = fix.report.labProblems.filter { $0.isMissing(in: report) }
+    adds = fix.report.provenProblems.filter { $0.isMissing(in: report) }
   }
 }
 

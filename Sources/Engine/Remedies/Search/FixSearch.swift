@@ -257,7 +257,7 @@ public struct FixSearch {
     // A demanding edit can be the price of a passing design, but not of one that still fails.
     let isModest = trial.draft.changes.allSatisfy(\.isModest)
     return isModest && trial.isOfferable && trial.defects.count < plan.defects.count && ranks(trial, before: best)
-      && !goal.addsCause(trial)
+      && !goal.addsCause(trial) && !goal.addsError(trial)
   }
 
   private func ranks(_ trial: CheckTrial, before best: CheckTrial?) -> Bool {
@@ -320,11 +320,14 @@ public struct FixSearch {
 
   // MARK: Large designs
 
+  private var isLarge: Bool {
+    original.graph.steps.count >= (original.graph.hasRows ? Self.manyStepsWithRows : Self.manySteps)
+  }
+
   /// Repairs a large design under smaller checks first. Each gives a partial fix, from which the next one starts.
   private mutating func runSmallerChecks() {
     let graph = original.graph
-    guard goal.request.isThorough, !graph.isOnPlatform else { return }
-    guard graph.steps.count >= (graph.hasRows ? Self.manyStepsWithRows : Self.manySteps) else { return }
+    guard goal.request.isThorough, !graph.isOnPlatform, isLarge else { return }
     goal.isModest = true
     defer { (goal.extent, goal.isModest) = (.whole, false) }
     for extent in [CheckExtent.rules, .withoutFaults] + (graph.hasRows ? [.withoutRaces] : []) {
@@ -377,6 +380,7 @@ public struct FixSearch {
       }
     }
     (result.drafts, result.runs) = (goal.drafts, goal.runs)
+    (result.isStopped, result.isLarge) = (goal.isStopped, isLarge)
     return result
   }
 }

@@ -4,7 +4,6 @@ import Primitives
 import ProgressGraph
 import Properties
 import Results
-import Simulation
 
 /// What each single fault and race does to the unedited design, to tell which harm an edit adds.
 ///
@@ -26,6 +25,7 @@ final class HarmBaseline {
 
   private let deployment: Deployment
   private let options: RunOptions
+  private let pace: () -> Pace
   private let hasDraws: Bool
   /// False where speed matters more than telling two similar faults apart.
   var repeatsRuns = true
@@ -38,12 +38,15 @@ final class HarmBaseline {
   private lazy var inRaces = runs.filter(\.run.hasHold).flatMap(\.harms).map(\.failure).withoutRepeats
 
   /// By faults and load: what that very run does. Nil if its faults do not fit or never strike. For lookup only.
-  private var reruns: [[[String]?]: [FailureID]?] = [:]
+  private var reruns: [RunSpecification.Key: [FailureID]?] = [:]
 
-  /// - Parameter search: of the unedited design; nil if it was cut, and every harm then counts as new.
-  init(of graph: Graph, _ options: RunOptions, search: @escaping () -> [RunHarms]?) {
+  /// - Parameters:
+  ///   - pace: asked during replays. Discard the answers once it has stopped one.
+  ///   - search: of the unedited design; nil if it was cut, and every harm then counts as new.
+  init(of graph: Graph, _ options: RunOptions, pace: @escaping () -> Pace, search: @escaping () -> [RunHarms]?) {
     deployment = Deployment(graph, logs: options.logs.deployed)
     self.options = options
+    self.pace = pace
     self.search = search
     hasDraws =
       graph.nodes.contains { $0.failureShare > 0 }
@@ -68,22 +71,16 @@ final class HarmBaseline {
 
   private func rerun(_ run: RunSpecification) -> [FailureID]? {
     guard !run.hasHold else { return nil }
-    let choices = [run.choices.text, run.load ?? ""] + run.choices.responseTimes.map(\.text)
-    let key = [run.faults.texts, run.same, run.starts, choices, run.seed.map { ["\($0)"] }]
-    if let known = reruns[key] { return known }
-    let inputs = FailingRun(run, in: deployment.graph, options)
-    let failures = inputs.plan(on: deployment).flatMap { self.failures(in: $0, seed: inputs.options.seed) }
-    reruns[key] = .some(failures)
+    if let known = reruns[run.key] { return known }
+    let judgement = FailingRun(run, in: deployment.graph, options).judgement(on: deployment, pace: pace)
+    let failures = judgement.map(failures(in:))
+    reruns[run.key] = .some(failures)
     return failures
   }
 
-  private func failures(in plan: RunPlan, seed: UInt64) -> [FailureID]? {
-    var run = Execution(deployment, load: plan.load, faults: plan.faults, choices: plan.choices, seed: seed)
-    run.finishSkippingLoops { .goOn }
-    guard run.isComplete, run.unstruck.isEmpty else { return nil }
-    let judgement = run.judgement
+  private func failures(in judgement: Judgement) -> [FailureID] {
     // A request that is stuck can have lost work too.
-    return Harm.all(in: judgement, of: deployment.graph).map(\.failure)
+    Harm.all(in: judgement, of: deployment.graph).map(\.failure)
       + judgement.violations.map { FailureID($0.cause, in: deployment.graph) }.filter { $0.code == .partial }
       + judgement.anomalies.filter { $0.code == .lost && !$0.isExcused }.map { FailureID($0, in: deployment.graph) }
   }

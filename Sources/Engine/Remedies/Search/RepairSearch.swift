@@ -216,6 +216,12 @@ extension [Proposal] {
     .resume, .expiry, .storedRow, .acknowledgement,
   ]
 
+  /// The same with those last that rest on a question. To take back a slip stays first.
+  var safeOnesFirst: [Proposal] {
+    let slips = prefix { $0.allSatisfy { Self.restoringKinds.contains($0.kind) } }
+    return slips + dropFirst(slips.count).sorted { $0.areSafe && !$1.areSafe }
+  }
+
   /// For each `reluctance`: the `restoringKinds` that the proposer puts first, every pattern alone, the other settings,
   /// and the changes of structure. Only the proposals of one group compete by the problems that they leave, which a
   /// broad edit would nearly always win.

@@ -10,8 +10,8 @@ import Synchronization
 package struct FaultSurvey {
   /// The first runs with such a failure.
   package let failing: [RunPlan]
-  /// All that the search saw before it ended.
-  package let failures: [FailureID]
+  /// All that the search saw before it ended, each with a run that shows it.
+  package let violations: [(failure: FailureID, run: RunSpecification)]
   /// Empty if there is such a run.
   package let harms: [RunHarms]
   /// Nil if the search ended early, or was limited to `sites`.
@@ -44,7 +44,7 @@ package struct FaultSurvey {
     let result = search.run { _ in isFound.load(ordering: .relaxed) ? .stop : .goOn }
     let tally = result.tally
     budget -= tally.steps
-    failures = tally.findings.map(failure)
+    violations = tally.findings.map { (failure($0), $0.run(in: graph)) }
     failing = tally.findings.filter(isWanted).map {
       let load = $0.run(in: graph).load(in: graph)
       return RunPlan(name: "advice", load: load, faults: $0.faults, choices: $0.choices, outcome: nil)
@@ -53,4 +53,6 @@ package struct FaultSurvey {
     harms = failing.isEmpty ? tally.harms(in: graph) : []
     coverage = failing.isEmpty && sites == nil ? tally.coverage.report(graph) : nil
   }
+
+  package var failures: [FailureID] { violations.map(\.failure) }
 }

@@ -229,7 +229,7 @@ package struct SearchTally: Sendable {
   package private(set) var quietLosses = BestRuns<HandlerID?, Sighting<RequestGroup>>()
   /// What the runs that break no expectation break of the replaced defaults.
   package private(set) var unlisted = BestRuns<UnlistedViolation, Sighting<UnlistedViolation>>()
-  /// Empty unless a tolerance has `under`.
+  /// Empty unless the design has a tolerance.
   package private(set) var risks = BestRuns<Risk, Anomaly>()
   /// Empty unless `SearchOptions.notesHarms`.
   private var harms: [Sighting<[Harm]>] = []
@@ -237,12 +237,12 @@ package struct SearchTally: Sendable {
   private(set) var repeats = BestRuns<Repeat, Sighting<Anomaly>>()
   package var coverage: SearchCoverage
   @Boxed private var graph: Graph
-  private let toleratesByFault: Bool
+  private let hasTolerances: Bool
 
   package init(_ graph: Graph) {
     coverage = SearchCoverage(graph)
     _graph = Boxed(wrappedValue: graph)
-    toleratesByFault = graph.expectations.toleratesByFault
+    hasTolerances = !graph.expectations.tolerate.isEmpty
   }
 
   /// What counts against `SearchOptions.stateLimit`.
@@ -301,7 +301,7 @@ package struct SearchTally: Sendable {
     for violation in run.judgement.unlisted where run.path == nil && run.judgement.expectations.allSatisfy(\.holds) {
       unlisted.keep(Sighting(violation, in: run), for: violation, standing)
     }
-    guard toleratesByFault else { return }
+    guard hasTolerances else { return }
     for anomaly in run.judgement.anomalies where !anomaly.isExcused || anomaly.tolerance != nil {
       let risk = Risk(thing: Thing(.anomaly(anomaly)), handler: anomaly.handler, tolerance: anomaly.tolerance)
       if anomaly.code != .ooo || !run.hasNoOrder { risks.keep(anomaly, for: risk, standing) }

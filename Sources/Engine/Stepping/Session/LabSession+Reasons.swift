@@ -77,7 +77,8 @@ extension LabSession {
   public func plan(of run: RunSpecification) -> RunPlan? {
     guard let faults = run.faults.bound(in: deployment.graph) else { return nil }
     let name = faults.first?.text.firstWords.joined(separator: "-") ?? "calm"
-    return RunPlan(name: name, load: run.load(in: graph), faults: faults, choices: run.choices, outcome: nil)
+    let (load, choices) = (run.load(in: graph), run.choices(in: graph))
+    return RunPlan(name: name, load: load, faults: faults, choices: choices, outcome: nil)
   }
 
   private func firstViolation(of riddle: Riddle) -> ExpectationViolation? {

@@ -127,13 +127,9 @@ extension LabSession {
 
   /// A scenario is the one of this name that the file has now, and the calm run that of the usual load.
   private func plan(like plan: RunPlan, of old: Graph) throws(Obstacle) -> RunPlan {
-    if plan.choices.isEmpty {
-      if plan.faults.isEmpty, plan.load == old.usualLoad { return .calm(of: graph) }
-      let isDeclared = old.scenarios.contains {
-        ($0.name, $0.load) == (plan.name, plan.load) && $0.faults == plan.faults
-      }
-      if isDeclared, let declared = Lab.plan(graph, scenario: plan.name, faults: []) { return declared }
-    }
+    if plan.choices.isEmpty, plan.faults.isEmpty, plan.load == old.usualLoad { return .calm(of: graph) }
+    let isDeclared = old.scenarios.contains { $0.name == plan.name && plan.isRun(of: $0) }
+    if isDeclared, let declared = Lab.plan(graph, scenario: plan.name, faults: []) { return declared }
     return try translated(plan, of: old)
   }
 

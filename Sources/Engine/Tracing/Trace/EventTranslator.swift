@@ -113,6 +113,7 @@ struct EventTranslator: Sendable {
       if event?.detail == .failure(.conflict), let storage = observation.step.flatMap(graph.rowStorage) {
         event?.isRowInNode = storage != .database
       }
+      if event?.verb == .failed { event?.rollsBack = observation.step.flatMap(graph.transaction(around:)) != nil }
       return event
     case .observed(let machine, .load(let observation)): return self.event(for: observation, at: lane(machine))
     case .observed(let machine, .log(.becameLeader(let epoch))):

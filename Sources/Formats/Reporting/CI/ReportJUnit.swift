@@ -1,3 +1,4 @@
+import Checking
 import DesignRules
 import LabEngine
 import Primitives
@@ -42,7 +43,8 @@ public enum ReportJUnit {
   private struct Case {
     enum Result {
       case passed
-      case failed(Problem)
+      /// With the heading of its entry.
+      case failed(Problem, heading: String)
       /// Could not be judged, or not to the end.
       case open(String)
       /// Neither a failure nor a pass: known, declared, not judged, or failed by the problem of another case.
@@ -62,7 +64,7 @@ public enum ReportJUnit {
     let listsAll = graph.isOnPlatform == true || graph.spans != nil
     let listed = graph.problems.filter { listsAll || $0.code == RuleBook.clientDefaultCode }
     return listed.filter { $0.isOpen && $0.severity < report.failOn }.flatMap {
-      ["\($0.severity.rawValue) \($0.code): \($0.message)"] + details(of: $0)
+      ["\($0.severity.rawValue) \($0.code): \($0.message)"] + details(of: $0, below: $0.message)
     }
   }
 
@@ -126,31 +128,44 @@ public enum ReportJUnit {
   /// Each problem fails exactly one case, so that a build server counts what the other formats do. The other checks
   /// that it concerns are skipped.
   private static func cases(_ checks: [Case], with problems: [Problem], _ report: Report) -> [Case] {
-    var failures: [String: [Problem]] = [:]
+    var failures: [String: [Case.Result]] = [:]
     var reasons: [String: [String]] = [:]
-    let relevant = problems.filter { $0.isBlindSpot || ($0.isOpen || $0.isKnown) && $0.severity >= report.failOn }
-    for problem in relevant {
+    let relevant = zip(problems, headings(of: problems)).filter { problem, _ in
+      problem.isBlindSpot || (problem.isOpen || problem.isKnown) && problem.severity >= report.failOn
+    }
+    for (problem, heading) in relevant {
       let names = names(concerning: problem)
       var reason = "\(problem.place): \(problem.message)" + (problem.help.map { "; \($0)" } ?? "")
       if problem.isKnown { reason = "already listed in the baseline: " + reason }
       if problem.isOpen, problem.severity >= report.failOn {
         let name = names.first { failures[$0] == nil } ?? names[0]
-        failures[name, default: []].append(problem)
+        failures[name, default: []].append(.failed(problem, heading: heading))
         reason = "fails too: see \(problem.code) under `\(name)`"
       }
       for name in names { reasons[name, default: []].append(printable(reason, .unicode)) }
     }
     let listed = Set(checks.map(\.name))
-    let further = relevant.flatMap(names).withoutRepeats.filter { !listed.contains($0) }.map { Case($0) }
+    let further = relevant.map(\.0).flatMap(names).withoutRepeats.filter { !listed.contains($0) }.map { Case($0) }
     return (checks + further).flatMap { check -> [Case] in
       if let found = failures[check.name] {
-        return found.enumerated().map { Case(check.name + ($0 == 0 ? "" : " #\($0 + 1)"), .failed($1)) }
+        return found.enumerated().map { Case(check.name + ($0 == 0 ? "" : " #\($0 + 1)"), $1) }
       }
       if case .open = check.result { return [check] }
       guard let lines = reasons[check.name] else { return [check] }
       let more = lines.count > mostMessages ? ["and \(lines.count - mostMessages) more"] : []
       return [Case(check.name, .skipped((lines.prefix(mostMessages) + more).joined(separator: "\n")))]
     }
+  }
+
+  /// For each problem, the heading of the entry that has its run. One that no run has blamed speaks for itself.
+  private static func headings(of problems: [Problem]) -> [String] {
+    var headings = problems.map(\.heading)
+    for entry in problems.entries where entry.lead.blame != nil {
+      for member in entry.members where member.problem.blame != nil || problems[member.position].blame == nil {
+        headings[member.position] = entry.heading
+      }
+    }
+    return headings
   }
 
   /// The result of an expectation for which the search has no failure to report. It passes only if it holds.
@@ -181,18 +196,22 @@ public enum ReportJUnit {
     case .passed: return [head + "/>"]
     case .open(let message): content = "<error type=\"inconclusive\" message=\"\(xml(message))\"/>"
     case .skipped(let message): content = "<skipped message=\"\(xml(message))\"/>"
-    case .failed(let problem):
-      let body = details(of: problem).map { xml(printable($0, .unicode)) }.joined(separator: "\n")
-      content = "<failure type=\"\(xml(problem.code))\" message=\"\(xml(problem.heading))\">\(body)</failure>"
+    case .failed(let problem, let heading):
+      let body = details(of: problem, below: heading).map { xml(printable($0, .unicode)) }.joined(separator: "\n")
+      content = "<failure type=\"\(xml(problem.code))\" message=\"\(xml(heading))\">\(body)</failure>"
     }
     return [head + ">", "      " + content, "    </testcase>"]
   }
 
-  private static func details(of problem: Problem) -> [String] {
+  private static func details(of problem: Problem, below heading: String) -> [String] {
     let events = TraceExcerpt.ranked(problem.trace).sorted().map { problem.trace[$0] }
     let remark = TraceExcerpt.remark(showing: events.count, of: problem.trace)
     let seen = problem.merged.map { "seen: \($0.message)" }
-    return [problem.place] + seen + problem.helpLines + [remark].compactMap(\.self)
+    let own =
+      heading.hasPrefix(problem.message) ? [] : ["\(problem.diagnostic == nil ? "seen" : "rule"): \(problem.message)"]
+    var placed = problem
+    placed.span = problem.blame?.span ?? problem.span
+    return [placed.place] + own + seen + problem.helpLines + [remark].compactMap(\.self)
       + events.map { "\($0.step)  \(clock($0.time))  \($0.sentence)" }
   }
 }

@@ -12,7 +12,11 @@ public enum ReportMarkdown {
 
   public static func bytes(of report: Report) -> [UInt8] {
     var lines = ["# Headway: \(report.verdictWord.rawValue)", ""]
-    if !report.isOneRun, report.command != .observe { lines += [markdown(VerdictLine(closing: report).reason), ""] }
+    let reported = report.problems
+    let entries = reported.entries
+    if !report.isOneRun, report.command != .observe {
+      lines += [markdown(VerdictLine(closing: report, entries: entries).reason), ""]
+    }
     if !report.isComplete { lines += ["**\(ReportText.stopped)**", ""] }
     let empty = report.graphs.filter(isEmpty).map(\.file)
     if report.hasInfrastructure { lines += [opening(of: report, empty: empty), ""] }
@@ -20,14 +24,13 @@ public enum ReportMarkdown {
       lines += ["Read \(spans.readWords). Not judged:", ""] + spans.notJudged.map { "- " + markdownSentence($0.words) }
     } else {
       lines += ["| design | verdict | scenarios | runs of the search | problems |", "|---|---|---|---|---|"]
-      lines += report.graphs.filter { !isEmpty($0) }.map { row(of: $0, report) }
+      lines += report.graphs.filter { !isEmpty($0) }.map { row(of: $0, entries, report) }
     }
-    let all = report.problems.filter { !$0.isRepeat }
+    let all = reported.filter { !$0.isRepeat }
     lines += list("Not read", of: all.filter { $0.topic == .unread })
     lines += list("Not deployed yet", of: all.filter { $0.topic == .undeployed })
-    let listed = Dictionary(
-      grouping: all.filter { $0.isOpen && !$0.isBlindSpot && !$0.isMinorNote && !$0.isFolded }.entries,
-      by: \.lead.design)
+    let told = entries.filter { $0.lead.isOpen && !$0.lead.isBlindSpot && !$0.lead.isMinorNote && !$0.lead.isFolded }
+    let listed = Dictionary(grouping: told, by: \.lead.design)
     for (graph, label) in zip(report.graphs, report.graphs.labels()) {
       let problems = listed[graph.file] ?? []
       let measured = graph.scenarios.filter {
@@ -91,14 +94,14 @@ public enum ReportMarkdown {
     return lines + (left > 0 ? ["", "And \(left) more; `--format json` lists them."] : [])
   }
 
-  private static func row(of graph: GraphReport, _ report: Report) -> String {
+  private static func row(of graph: GraphReport, _ entries: [ReportEntry], _ report: Report) -> String {
     let verdict = report.only(graph).verdictWord
     let passed = graph.scenarios.count(where: \.passed)
     let runs = graph.search.map { "\($0.runs)\($0.isComplete ? "" : ", cut short")" } ?? "–"
     return markdownRow([
       markdownCode(graph.file), verdict == .pass ? verdict.rawValue : "**\(verdict.rawValue)**",
       "\(passed) of \(graph.scenarios.count)", runs,
-      "\(graph.problems.entries.count { $0.lead.isOpen && $0.lead.severity != .note })",
+      "\(entries.count { $0.lead.design == graph.file && $0.lead.suppression == nil && $0.lead.severity != .note })",
     ])
   }
 

@@ -64,7 +64,7 @@ struct CardSummary {
 extension Alternative {
   /// That of the check under every single fault. A failure that the file declares counts, and so does added harm.
   var verdict: Verdict {
-    guard report.labProblems.isEmpty, harms.isEmpty else { return .fail }
+    guard report.provenProblems.isEmpty, harms.isEmpty else { return .fail }
     return report.isWhole && report.unjudgedCount == 0 ? .pass : .inconclusive
   }
 

@@ -161,7 +161,7 @@ package struct CardTable: Sendable {
 
   private func problems(of tried: Alternative) -> Answer {
     guard tried.verdict == .fail else { return Answer(tried.findings, tried.verdict == .pass ? .good : .warning) }
-    let run = tried.report.labProblems.compactMap(\.run).first ?? tried.harms.first?.run
+    let run = tried.report.provenProblems.compactMap(\.run).first ?? tried.harms.first?.run
     return Answer(tried.findings, .bad, run.map(tried.evidence))
   }
 

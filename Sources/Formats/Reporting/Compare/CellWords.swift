@@ -17,11 +17,16 @@ func haveSamePhrases(_ one: String, _ other: String) -> Bool {
 }
 
 extension [FailureID] {
-  /// One phrase for each kind of damage.
+  /// One phrase for each kind of damage, however many subjects have it. A cell has no room for `DamageWords`.
   var phrases: [String] {
     grouped(by: \.code).map { group in
-      switch group[0].code {
-      case .dup, .ooo, .stale, .state, .overload: group[0].code.headline(of: cellNames(group.map(\.subject)))
+      let names = cellNames(group.map(\.subject))
+      return switch group[0].code {
+      case .dup: "\(names) twice"
+      case .ooo: "\(names) out of order"
+      case .stale: "\(names) on stale data"
+      case .state: "\(names) inconsistent"
+      case .overload: "\(names) overloaded"
       case .lost: "work lost"
       case .stuck: "work stuck"
       case .parked: "work parked"
@@ -40,11 +45,11 @@ extension GraphReport {
       problem.witness.map { [$0.violation.failure] } ?? problem.scenario?.failures ?? []
     }
     func isPoisoned(_ problem: Problem) -> Bool { problem.run?.faults.contains(where: \.isPoison) == true }
-    let others = labProblems.filter { failures(of: $0).isEmpty }
-    let usual = (labProblems.filter { !isPoisoned($0) }.flatMap(failures) + harms).phrases
-    let poisoned = labProblems.filter(isPoisoned).flatMap(failures).phrases.filter { !usual.contains($0) }
+    let others = provenProblems.filter { failures(of: $0).isEmpty }
+    let usual = (provenProblems.filter { !isPoisoned($0) }.flatMap(failures) + harms).phrases
+    let poisoned = provenProblems.filter(isPoisoned).flatMap(failures).phrases.filter { !usual.contains($0) }
     return usual + (poisoned.isEmpty ? [] : ["if a step keeps failing: " + poisoned.joined(separator: ", ")])
-      + (others.isEmpty ? [] : [enumerated(others.map(\.headline).withoutRepeats, limit: 1).filter { $0 != "`" }])
+      + (others.isEmpty ? [] : [enumerated(others.map(\.headline).withoutRepeats, limit: 1).unquoted])
   }
 
   /// False if the check left out runs or parts, so that finding nothing proves nothing.

@@ -34,7 +34,7 @@ public enum ComparisonJSON {
     let report = Report(command: .check, seed: comparison.seed, logs: comparison.logs)
     writer.field("check", graph.verdictWord.rawValue)
     writer.field("complete", !graph.isOpen && graph.limits?.omitted.isEmpty != false)
-    writer.words("problems", graph.labProblems.map(\.headline))
+    writer.words("problems", graph.provenProblems.map(\.headline.unquoted))
     writer.field("answerMs", profile.times?.answer.map(milliseconds))
     writer.field("finishMs", profile.times?.finish.map(milliseconds))
     if let limits = graph.limits { writer.fields(of: limits, on: graph.file, in: report) }

@@ -40,7 +40,7 @@ extension DesignProfile {
     let words = (problems + (allowed.isEmpty ? [] : ["allowed: " + allowed.joined(separator: ", ")])).joined(
       separator: "; ")
     guard problems.isEmpty else {
-      return report.labProblems.contains { $0.severity == .error }
+      return report.provenProblems.contains { $0.severity == .error }
         ? Cell(words, .bad) : Cell("warning: \(words)", .warning)
     }
     guard report.isWhole, report.verdictWord == .pass else { return Cell("not fully checked", .warning) }
@@ -107,7 +107,7 @@ extension DesignProfile {
       ("unblock", requests.filter { $0.result == .waiting }.compactMap(\.holder)),
     ]
     var tasks = places.filter { !$1.isEmpty }.map { "\($0) \(cellNames($1, limit: 2))" }
-    if report.labProblems.contains(where: { $0.cause != nil }) {
+    if report.provenProblems.contains(where: { $0.cause != nil }) {
       tasks.insert("repair the damage", at: 0)
     } else if requests.contains(where: \.isAbandoned) {
       tasks.append("redo work")

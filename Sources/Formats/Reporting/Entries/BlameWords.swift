@@ -4,7 +4,7 @@ import ProgressGraph
 import Results
 import Text
 
-/// The second half of a headline, and what usually helps.
+/// The second half of a headline.
 extension Blame {
   /// A clause that follows "if"; nil where the damage needs nothing.
   var conditionWords: String? {
@@ -13,9 +13,9 @@ extension Blame {
     case .faults where id.kind == .timer && length != nil: "\(actor) is down for \(length ?? "")"
     case .faults: faultWords
     // How long it takes to restart is the entry's cause.
-    case .interrupted: run.faults.withoutHolds.first.map { $0.clause(in: handler, withRestart: false) }
+    case .interrupted: run.faults.withoutHolds.first.map { $0.clause(in: self, withRestart: false) }
     case .takes(let branch): "\(actor) takes \(quotedName(branch))"
-    case .fails(let reason): "\(actor) fails at \(quotedName(reason))"
+    case .fails(let reason): "\(actor) fails at \(quotedName(numberedLabels.name(of: reason)))"
     case .expires(let row, let lifetime): "\(quotedName(row)) expires after \(lifetime.written)"
     case .overwrites(let row): "\(actor) overwrites \(quotedName(row))"
     case .drops(let channel) where run.faults.isEmpty || run.faults.contains(where: \.isPoison):
@@ -25,7 +25,7 @@ extension Blame {
     case .replays: "\(actor) replays from its checkpoint"
     case .getsAgain(let channel): "\(actor) gets \(quotedName(channel)) again"
     case .callsAgain(let callee): "\(actor) calls \(quotedName(callee)) again"
-    case .retries(let step): "\(actor) retries \(quotedName(step))"
+    case .retries(let step): "\(actor) retries \(numberedLabels.stepWords(step))"
     case .resumes: "\(actor) resumes after a crash"
     case .runsAgain: "\(actor) runs again"
     case .secondRequest: "\(actor) runs for a second request"
@@ -41,28 +41,6 @@ extension Blame {
     }
   }
 
-  /// No run has tried it.
-  func usualRemedy(against code: AnomalyCode) -> String {
-    switch id.kind {
-    case .path where code != .dup && condition != .faults:
-      "compensation: on this path, undo what is already done, or finish the work in another way"
-    case .expiry: "keep the row longer than any request or retry can take (`expires`)"
-    case .race: "a conditional write (`if: unchanged` or `from`), or a lock (`serial`)"
-    case .noDeadLetters: "dead letters (`dlq: true`, and an owner under `redrive`)"
-    case .replay: "exactly-once output, or a `key` on what the job does outside"
-    case .repetition: "an idempotency key (`key` on the step), which its receiver has to honour"
-    case .weakLog: "a replicated log, or a sweep that sends it again"
-    case .unconfirmed: "wait for the confirmation (`await: true`)"
-    case .earlyAck: "acknowledge after the work (`ack: after`)"
-    case .timer: "a durable timer (`every` in place of `cron`)"
-    case .gap where condition == .interrupted(isBeforeWrite: true):
-      "one `tx` for these steps, or a sweep that finishes them"
-    case .gap where condition == .interrupted(isBeforeWrite: false): "an outbox, or a sweep that finishes the work"
-    case .gap: "retry with a key until it succeeds, or a sweep that finishes the work"
-    case .path, .other, .rule: AnomalyWording(code: code).remedy
-    }
-  }
-
   /// True for an event that its condition speaks of, and that a story of the anomaly's causes can lack.
   func isShown(by event: TraceEvent) -> Bool {
     if condition == .acknowledgesEarly { return event.isOne(of: .acknowledged) && event.node == handler }
@@ -74,8 +52,10 @@ extension Blame {
 
   private var faultWords: String? {
     let faults = run.faults.withoutHolds.isEmpty ? Array(run.faults.prefix(1)) : run.faults.withoutHolds
-    let answers = run.choices.responseTimes.map { "the answer at \(quotedName($0.step)) takes \($0.length.written)" }
-    let clauses = faults.map { $0.clause(in: handler) } + answers
+    let answers = run.choices.responseTimes.map {
+      "the answer at \(numberedLabels.stepWords($0.step)) takes \($0.length.written)"
+    }
+    let clauses = faults.map { $0.clause(in: self) } + answers
     return clauses.isEmpty ? nil : enumerated(clauses, limit: 3)
   }
 }

@@ -4,7 +4,7 @@ import Properties
 package import Results
 import Text
 
-/// The first half of a headline: what goes wrong, in the design's own names.
+/// What goes wrong, in the design's own names: the first half of a headline, and the name of a failure in any list.
 struct DamageWords {
   let failure: FailureID
   var account: AnomalyAccount?
@@ -13,6 +13,7 @@ struct DamageWords {
   var remaining: [String] = []
   var undone: [String] = []
   var field: String?
+  var labels: [Blame.NumberedLabel] = []
 
   var clause: String {
     switch failure.code {
@@ -52,20 +53,19 @@ struct DamageWords {
   }
 
   private var state: String {
-    guard let account else { return "\(list(failure.members)) \(failure.members.count > 1 ? "disagree" : "is wrong")" }
+    guard let account else { return isGroup ? "\(list(failure.members)) disagree" : "\(subject) is inconsistent" }
     if account.reason == .forbiddenEffect { return "\(subject) happens, but never may" }
     if account.reason == .outOfRange {
       return "\(quotedName(account.row ?? failure.subject)) leaves its range" + (account.state.map { " (\($0))" } ?? "")
     }
-    guard let condition = account.other.map(Term.init), let expected = account.expected.map(Term.init) else {
-      return "\(subject) is inconsistent"
-    }
-    if account.reason == .contradiction, condition.states == nil, expected.states == nil {
-      return "both \(condition.name) and \(expected.name) happen"
+    guard let terms = failure.terms, terms.count == 2 else { return "\(subject) is inconsistent" }
+    let (condition, expected) = (terms[0], terms[1])
+    if account.reason == .contradiction, condition.states.isEmpty, expected.states.isEmpty {
+      return "both \(condition.nameWords) and \(expected.nameWords) happen"
     }
     if account.reason == .contradiction { return "\(condition.clause) while \(expected.clause)" }
-    guard let states = expected.states else { return "\(condition.clause) without \(expected.name)" }
-    return "\(condition.clause) while \(expected.name) is not \(states)"
+    if expected.states.isEmpty { return "\(condition.clause) without \(expected.nameWords)" }
+    return "\(condition.clause) while \(expected.nameWords) is not \(expected.stateWords)"
   }
 
   /// The effects that it says are missing. Two damages that lack the same ones tell the same.
@@ -94,16 +94,17 @@ struct DamageWords {
   }
 
   private var standstill: String {
-    let term = Term(failure.subject)
-    if let states = term.states {
+    if let row = failure.terms?.first, !row.states.isEmpty {
       return account?.reason == .rowCycles
-        ? "\(term.name) returns to \(states) forever" : "\(term.name) stays \(states)"
+        ? "\(row.nameWords) returns to \(row.stateWords) forever" : "\(row.nameWords) stays \(row.stateWords)"
     }
+    // Only an account tells a channel from a node.
+    guard account != nil else { return "work is stuck in \(subject)" }
     if account?.reason == .recordKept || account?.reason == .notAcknowledged { return "\(subject) is blocked" }
     if account?.reason == .parkedAgain { return "\(subject) parks work that no redrive can finish" }
     if account?.reason == .lockHeld { return "\(subject) never releases its lock" }
     guard let wait = account?.waits.last, wait.kind != .start else { return "\(subject) never finishes" }
-    let verb = wait.kind == .retry ? "retries \(quotedName(wait.target)) forever" : nil
+    let verb = wait.kind == .retry ? "retries \(labels.stepWords(wait.target)) forever" : nil
     return "\(quotedName(wait.waiter)) " + (verb ?? "waits forever for \(quotedName(wait.target))")
   }
 
@@ -114,31 +115,41 @@ struct DamageWords {
   }
 }
 
-/// An effect, or a row with its states, as `Graph.text(of:)` writes them.
-private struct Term {
-  let name: String
-  let states: String?
-
-  init(_ text: String) {
-    let parts = text.split(separator: "=", maxSplits: 1).map(String.init)
-    name = quotedName(parts.first ?? text)
-    states = parts.dropFirst().first.map { enumerated($0.split(separator: "|").map { quotedName(String($0)) }, "or") }
-  }
-
-  var clause: String { states.map { "\(name) is \($0)" } ?? "\(name) happens" }
+extension FailureID.Term {
+  fileprivate var nameWords: String { quotedName(name) }
+  fileprivate var stateWords: String { enumerated(states.map(quotedName), "or") }
+  fileprivate var clause: String { states.isEmpty ? "\(nameWords) happens" : "\(nameWords) is \(stateWords)" }
 }
 
 func quotedName(_ name: String) -> String { "`\(clipped(name))`" }
+
+/// Follows a damage that these parts have too; empty if there are none.
+func likewise(_ names: [String], limit: Int = .max) -> String {
+  names.isEmpty ? "" : " (likewise \(enumerated(names.map(quotedName), limit: limit)))"
+}
+
+extension String {
+  /// Without the marks around names, for a screen or a table.
+  package var unquoted: String { filter { $0 != "`" } }
+}
 
 extension FailureID {
   /// As a headline has it, where no run adds details.
   package var damage: String { DamageWords(failure: self).clause }
 }
 
+extension AnomalyReport {
+  var damage: DamageWords { DamageWords(failure: failure, account: account) }
+}
+
 extension ViolationReport {
   var damage: DamageWords {
     DamageWords(
       failure: failure, account: blame?.account ?? account, missing: blame?.missing ?? [],
-      remaining: blame?.remaining ?? [], undone: blame?.undone ?? [], field: blame?.field)
+      remaining: blame?.remaining ?? [], undone: blame?.undone ?? [], field: blame?.field,
+      labels: blame?.numberedLabels ?? [])
   }
+
+  /// Without the details that another run of the same failure can change.
+  package var steadyDamage: String { DamageWords(failure: failure, account: code == .state ? account : nil).clause }
 }

@@ -1,4 +1,4 @@
-import Checking
+package import Checking
 import Primitives
 import ProgressGraph
 import Results
@@ -6,6 +6,9 @@ import Text
 
 /// The words for an entry that all formats share.
 extension ReportEntry {
+  /// Its headline on a screen. Where a report has none, as for a failure that the file declares, a few words.
+  package var plainWords: String { kind == nil ? lead.plainWords : lead.title.unquoted }
+
   /// Its headline with its cause, its other damages, and how it is worse than a baseline says.
   var heading: String {
     guard lead.blame != nil else { return lead.heading }
@@ -16,13 +19,27 @@ extension ReportEntry {
   var headingAndHelp: String { ([heading] + lead.helpLines).joined(separator: "\n") }
 
   /// What its runs show besides the damage in its headline.
-  var otherDamages: [String] {
+  package var otherDamages: [String] { otherViolations.map(\.damage.clause) }
+
+  /// The same, each with its line if that is not the entry's own, and then with its cause if that differs too.
+  var otherDamagesWithLines: [String] {
+    otherViolations.map { violation in
+      guard let blame = violation.blame, let line = blame.span?.line, line != lead.span?.line else {
+        return violation.damage.clause
+      }
+      let cause = blame.cause == lead.blame?.cause ? "" : ", with \(blame.cause.words(of: blame.run.faults))"
+      return "\(violation.damage.clause) (line \(line)\(cause))"
+    }
+  }
+
+  /// One for each further damage.
+  private var otherViolations: [ViolationReport] {
     let violations = problems.compactMap(\.violation) + problems.flatMap(\.consequences)
-    let distinct = violations.map(\.damage).grouped { $0.lacking.isEmpty ? [$0.clause] : $0.lacking.sorted() }
+    let distinct = violations.grouped { $0.damage.lacking.isEmpty ? [$0.damage.clause] : $0.damage.lacking.sorted() }
     // The condition already says that the row is overwritten.
-    return distinct.dropFirst().map { $0[0] }.filter { damage in
-      damage.failure.code != .stale || lead.blame?.condition != .overwrites(row: damage.failure.subject)
-    }.map(\.clause)
+    return distinct.dropFirst().map { $0[0] }.filter { violation in
+      violation.code != .stale || lead.blame?.condition != .overwrites(row: violation.subject)
+    }
   }
 
   /// Each needs its own waiver.
@@ -35,11 +52,14 @@ extension ReportEntry {
 
   /// Its further places, such as "also lines 69, 83" and "also in `completer`" for a copy of an anchor.
   var placeWords: [String] {
-    let lines = otherPlaces.map(\.span.line).filter { $0 != lead.span?.line }.withoutRepeats.map(String.init)
     let copies = problems.compactMap(\.blame).filter { $0.span == lead.span && $0.id.kind != .repetition }
     let handlers = copies.compactMap(\.handler).withoutRepeats.dropFirst().map(quotedName)
-    return (lines.isEmpty ? [] : ["also line\(lines.count == 1 ? "" : "s") \(lines.joined(separator: ", "))"])
-      + (handlers.isEmpty ? [] : ["also in \(enumerated(Array(handlers)))"])
+    return lineWords + (handlers.isEmpty ? [] : ["also in \(enumerated(Array(handlers)))"])
+  }
+
+  var lineWords: [String] {
+    let lines = otherPlaces.map(\.span.line).filter { $0 != lead.span?.line }.withoutRepeats.map(String.init)
+    return lines.isEmpty ? [] : ["also line\(lines.count == 1 ? "" : "s") \(lines.joined(separator: ", "))"]
   }
 
   /// What a further place says, for the formats that can mark it.

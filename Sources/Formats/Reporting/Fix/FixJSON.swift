@@ -23,6 +23,7 @@ public enum FixJSON {
       writer.words("untried", plan.untried.map(\.words))
       writer.field("designs", plan.drafts)
       writer.field("runs", plan.runs)
+      if let repair = plan.entry { writer.object("entry") { write(repair, of: plan, to: &$0) } }
       writer.list("problems", plan.problems, write)
       if let coupling = plan.coupling { write(coupling, to: &writer) }
       writer.list("remedies", Array(plan.fixes.enumerated())) { writer, numbered in
@@ -42,6 +43,16 @@ public enum FixJSON {
       writer.field("applied", applied.map { $0 + 1 })
     }
     return writer.finish()
+  }
+
+  private static func write(_ repair: EntryRepair, of plan: FixPlan, to writer: inout JSONWriter) {
+    let words = EntryRepairWords(repair, of: plan)
+    writer.field("number", repair.number)
+    ReportJSON.write(repair.entry, to: &writer)
+    writer.words("checked", words.checked)
+    writer.words("notChecked", words.notChecked)
+    writer.words("warnings", words.warnings)
+    writer.field("obstacle", words.obstacle)
   }
 
   private static func write(_ writer: inout JSONWriter, _ defect: Defect) {

@@ -19,13 +19,20 @@ public struct FixText {
   /// - Parameters:
   ///   - linted: the design's report from its rules, which has the notes on what was not read.
   ///   - command: the command line that repeats this search, for `--apply`.
+  ///   - budget: the value of `--budget`; nil if a signal has stopped the search.
   ///   - applied: the index of the fix that was written to the file, if any; the report then shows only that fix.
   public static func bytes(
-    of plan: FixPlan, linted: GraphReport? = nil, command: String, applied: Int?, explains: Bool, style: TextStyle
+    of plan: FixPlan, linted: GraphReport? = nil, command: String, budget: String?, applied: Int?, explains: Bool,
+    style: TextStyle
   ) -> [UInt8] {
     var page = FixText(plan: plan, explains: explains, text: StyledText(style: style))
     let reservations = linted?.reservationWords ?? []
-    page.writeOpening(isChoice: applied == nil, isReserved: !reservations.isEmpty, command: command)
+    let entry = plan.entry.map { EntryRepairWords($0, of: plan) }
+    if let entry {
+      entry.writeOpening(to: &page.text)
+    } else {
+      page.writeOpening(isChoice: applied == nil, isReserved: !reservations.isEmpty, command: command)
+    }
     if !reservations.isEmpty {
       let words = "\(enumerated(reservations).capitalizedFirst); `headway check \(quotedPath(plan.file))` says more."
       page.text.paragraph(words, .warning)
@@ -35,7 +42,15 @@ public struct FixText {
     for (position, fix) in plan.offers.enumerated() where applied ?? position == position {
       page.write(fix, number: position + 1, besides: shared)
     }
-    page.writeRemaining()
+    if let entry {
+      for (label, sentences, ink) in entry.rows { page.row(label, sentences, ink) }
+    } else {
+      page.writeRemaining()
+    }
+    if let words = plan.stopWords(budget: budget) {
+      page.text.line()
+      page.text.paragraph(words, .warning)
+    }
     if let applied {
       page.text.line()
       page.text.line("Written to \(plan.offers[applied].patch.file).", .good)
@@ -51,7 +66,11 @@ public struct FixText {
   /// The first remedy of a search that goes on. It has no number, because a later one may come before it.
   public static func preview(of fix: Fix, in plan: FixPlan, style: TextStyle) -> [UInt8] {
     var page = FixText(plan: plan, explains: false, text: StyledText(style: style))
-    page.text.paragraph("This remedy has passed the check. The search for others goes on; Ctrl-C ends it.", .good)
+    if plan.entry == nil {
+      page.text.paragraph("This remedy has passed the check. The search for others goes on; Ctrl-C ends it.", .good)
+    } else {
+      page.text.paragraph("This edit is not verified yet. Its check goes on; Ctrl-C ends it.", .warning)
+    }
     page.write(fix, number: nil, besides: nil)
     page.text.line()
     return page.text.bytes
@@ -105,16 +124,19 @@ public struct FixText {
     text.line()
     text.paragraph("Each of them needs \(shared.changes.title):", .strong)
     shared.patch.write(inContextOf: plan.fixes[0].before ?? [], indent: Self.indent, to: &text)
-    writeConditions(of: shared.changes, besides: [], in: plan.fixes[0])
+    let notes = RemedyNotes(shared.changes.remedies(in: plan.fixes[0].design))
+    row("in practice", notes.practiceLines)
+    row("ask first", notes.questions, .warning)
     text.line()
     text.line("Then choose:", .strong)
   }
 
-  private mutating func writeConditions(of changes: [Change], besides stated: [Change], in fix: Fix) {
+  private mutating func writeConditions(of fix: Fix, besides stated: [Change]) {
     let said = RemedyNotes(stated.remedies(in: fix.design)).remarks
-    let notes = RemedyNotes(changes.remedies(in: fix.design)).omitting(said)
+    let notes = fix.notes.omitting(said)
     row("in practice", notes.practiceLines)
-    row("assumes", notes.assumptions)
+    guard !notes.isSafe else { return row("safe", ["it rests on no question"], .good) }
+    row("ask first", notes.questions.isEmpty ? ["as above"] : notes.questions, .warning)
   }
 
   private mutating func write(_ fix: Fix, number: Int?, besides shared: SharedEdits?) {
@@ -134,8 +156,8 @@ public struct FixText {
       text.paragraph("to deploy: \(place), \(clipped(suggestion.resource)): \(suggestion.change)", indent: Self.indent)
     }
     row("price", fix.notes.price, fix.behaviorChanges.isEmpty ? .plain : .warning)
-    writeConditions(of: own, besides: shared?.changes ?? [], in: fix)
-    if !fix.stillBroken.isEmpty, plan.partial == nil {
+    writeConditions(of: fix, besides: shared?.changes ?? [])
+    if !fix.stillBroken.isEmpty, plan.partial == nil, plan.entry == nil {
       let names = few(fix.stillBroken.map { "`\($0)`" })
       text.paragraph("still breaks \(names), as the file declares", indent: Self.indent, .warning)
     }
@@ -172,28 +194,23 @@ public struct FixText {
   }
 
   private mutating func writeRemaining() {
-    if !plan.remaining.isEmpty || plan.partial != nil {
-      text.line()
-      let fixed = max(0, plan.problems.count - plan.remaining.count { !plan.isNew($0) })
-      let edits = plan.partial?.fix.words ?? 0
-      let these = edits == 1 ? "This edit fixes" : "These \(edits) edits fix"
-      let share =
-        fixed == 0
-        ? "some failures, but no problem completely" : "\(fixed) of \(counted(plan.problems.count, "problem"))"
-      let caveat = plan.partial?.isChecked == false ? " (a full check may find more)" : ""
-      let rest = plan.remaining.isEmpty ? "\(caveat)." : "; open\(caveat):"
-      text.paragraph(
-        plan.partial == nil
-          ? "None of the \(counted(plan.drafts, "design")) tried has fewer problems than these:"
-          : "\(these) \(share)\(rest)", .warning)
-      for defect in plan.remaining.prefix(Self.mostDefects) {
-        text.paragraph(defect.words + (plan.isNew(defect) ? " (new)" : ""), indent: 2)
-      }
-      if plan.remaining.count > Self.mostDefects { text.line("  and \(plan.remaining.count - Self.mostDefects) more") }
-    }
-    guard !plan.untried.isEmpty else { return }
+    guard !plan.remaining.isEmpty || plan.partial != nil else { return }
     text.line()
-    let untried = plan.untried.map(\.words).joined(separator: "; ")
-    text.paragraph("Stopped before the end; a larger `--budget` searches further. Not finished: \(untried).", .warning)
+    let fixed = max(0, plan.problems.count - plan.remaining.count { !plan.isNew($0) })
+    let edits = plan.partial?.fix.words ?? 0
+    let these = edits == 1 ? "This edit fixes" : "These \(edits) edits fix"
+    let share =
+      fixed == 0
+      ? "some failures, but no problem completely" : "\(fixed) of \(counted(plan.problems.count, "problem"))"
+    let caveat = plan.partial?.isChecked == false ? " (a full check may find more)" : ""
+    let rest = plan.remaining.isEmpty ? "\(caveat)." : "; open\(caveat):"
+    text.paragraph(
+      plan.partial == nil
+        ? "None of the \(counted(plan.drafts, "design")) tried has fewer problems than these:"
+        : "\(these) \(share)\(rest)", .warning)
+    for defect in plan.remaining.prefix(Self.mostDefects) {
+      text.paragraph(defect.words + (plan.isNew(defect) ? " (new)" : ""), indent: 2)
+    }
+    if plan.remaining.count > Self.mostDefects { text.line("  and \(plan.remaining.count - Self.mostDefects) more") }
   }
 }

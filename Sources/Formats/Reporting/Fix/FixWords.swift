@@ -49,6 +49,10 @@ extension RemedyPrice {
       let duties = (held.isEmpty ? requests : held).duties(limit: 3)
       return "\(causes), work \(requests[0].result.predicate): \(duties)"
     }
+    clauses +=
+      failures.compactMap { failure in
+        failure.request.map { "\(failure.generalCause), accepted work now \($0.result.predicate)" }
+      }.withoutRepeats
     clauses += tolerated.map { "more faults cause \($0.words), which the file tolerates" }
     return clauses
   }
@@ -79,6 +83,20 @@ extension CouplingFacts.Topic {
   }
 }
 
+extension FixPlan {
+  /// What has stopped its search, and how to get further; nil if nothing has.
+  ///
+  /// - Parameter budget: the value of `--budget`; nil after a signal.
+  public func stopWords(budget: String?) -> String? {
+    guard isStopped, !untried.isEmpty || verdict == nil || fixes.isEmpty && !holds else { return nil }
+    let cause = budget.map { "The budget of \($0) ended before the search did; a larger `--budget` searches further." }
+    let left = untried.isEmpty ? "" : " Not finished: \(untried.map(\.words).joined(separator: "; "))."
+    let oneEntry =
+      " In so large a design, fix one entry of its check at a time: `headway fix \(quotedPath(file)) --entry 1`."
+    return (cause ?? "The search was interrupted.") + left + (isLarge && fixes.isEmpty ? oneEntry : "")
+  }
+}
+
 extension FixPlan.Approach {
   var words: String {
     switch self {
@@ -86,6 +104,7 @@ extension FixPlan.Approach {
     case .anything: "changes of structure"
     case .beginning(let kind, let subject): kind.words(for: "`\(clipped(subject))`")
     case .partial: "the check of the partial remedy"
+    case .entry: "the edits against the entry, and their check"
     case .undeclared: "fixing only the failures that the file does not declare"
     }
   }

@@ -12,7 +12,11 @@ package struct RemedyNotes: Sendable {
   let price: [String]
   private(set) var inPractice: [String]
   /// Each continues "this assumes that".
-  private(set) var assumptions: [String]
+  let assumptions: [String]
+  /// What the user has to answer with yes before making the edits.
+  private(set) var questions: [String]
+  /// True if there is no such question, here or above.
+  let isSafe: Bool
 
   /// - Parameter measured: what runs with and without the remedy have shown; nil if there were none.
   init(_ remedies: [Advice.Remedy], changing behavior: [BehaviorChange] = [], measured: [String]? = nil) {
@@ -22,19 +26,21 @@ package struct RemedyNotes: Sendable {
     var costs = behaviorChanges + (measured ?? []) + remedies.compactMap(\.drawback).withoutRepeats
     if !parts.isEmpty { costs.append("you also have to run \(enumerated(parts))") }
     let isFree = costs.isEmpty && measured != nil
-    price = isFree ? ["none in these runs: nothing new waits, is parked or is answered early"] : costs
+    price = isFree ? ["none in these runs: nothing new waits, fails, is parked or is answered early"] : costs
     inPractice = remedies.inOrderOfTitle.flatMap(\.inPractice).withoutRepeats
     assumptions = remedies.compactMap(\.assumption).withoutRepeats
+    questions = remedies.compactMap(\.question).withoutRepeats + behaviorChanges.map { "is it acceptable that \($0)?" }
+    isSafe = questions.isEmpty
   }
 
   /// What other remedies may have in common with this one.
-  var remarks: [String] { inPractice + assumptions }
+  var remarks: [String] { inPractice + questions }
 
   /// The same without the `remarks` that the reader has seen.
   func omitting(_ said: [String]) -> RemedyNotes {
     var notes = self
     notes.inPractice.removeAll(where: said.contains)
-    notes.assumptions.removeAll(where: said.contains)
+    notes.questions.removeAll(where: said.contains)
     return notes
   }
 
@@ -46,10 +52,16 @@ package struct RemedyNotes: Sendable {
   }
 
   /// All of it, without full stops.
-  package var sentences: [String] { priceSentences + practiceLines.map(\.capitalizedFirst) + assumptionSentences }
+  package var sentences: [String] { costSentences + [mark.capitalizedFirst] }
+
+  var costSentences: [String] { priceSentences + practiceLines.map(\.capitalizedFirst) }
 
   package var priceSentences: [String] { price.isEmpty ? [] : ["Price: " + price.joined(separator: "; ")] }
-  package var assumptionSentences: [String] { assumptions.map { "This assumes that \($0)" } }
+
+  /// That the edits are safe, or the questions on which they rest. It begins in lower case.
+  package var mark: String {
+    isSafe ? "safe" : "ask first: " + (questions.isEmpty ? "as above" : questions.joined(separator: " And "))
+  }
 }
 
 extension [Advice.Remedy] {
@@ -62,9 +74,11 @@ extension [Advice.Remedy] {
 }
 
 extension JSONWriter {
-  mutating func fields(of notes: RemedyNotes) {
+  mutating func fields(of notes: RemedyNotes, hasEdits: Bool = true) {
     words("patterns", notes.patterns)
     words("assumptions", notes.assumptions)
+    field("safe", notes.isSafe && hasEdits)
+    words("questions", notes.questions)
     words("price", notes.price)
     words("behaviorChanges", notes.behaviorChanges)
     words("inPractice", notes.inPractice)
@@ -72,7 +86,7 @@ extension JSONWriter {
 
   mutating func fields(of advice: Advice) {
     words("edits", advice.remedies.map(\.edit))
-    fields(of: advice.notes)
+    fields(of: advice.notes, hasEdits: !advice.remedies.isEmpty)
     words("remaining", (advice.remaining + advice.remainingConsequences).map(\.words) + advice.remainingFindings)
     field("obstacle", advice.obstacle?.words)
     field("coversEveryFault", advice.coversEveryFault)

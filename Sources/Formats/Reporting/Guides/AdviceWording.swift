@@ -12,13 +12,16 @@ extension Advice {
 
   package var names: String { remedies.inOrderOfTitle.map(\.name).withoutRepeats.joined(separator: "; ") }
 
-  package var notes: RemedyNotes { RemedyNotes(remedies, changing: behaviorChanges) }
+  package var notes: RemedyNotes {
+    let errors = refusals == 0 ? nil : ["in this run, \(counted(refusals, "more request")) would get an error"]
+    return RemedyNotes(remedies, changing: behaviorChanges, measured: errors)
+  }
 
   /// It begins in lower case and has no full stop.
   package var help: String {
     guard !remedies.isEmpty else { return "no edit was found\(reason)" }
     let caveat = coversEveryFault ? [] : ["Other faults were not tried"]
-    return ([changes()] + notes.sentences + shortfalls + caveat).joined(separator: ". ")
+    return ([changes()] + notes.sentences + shortfalls + caveat).asProse
   }
 
   /// What the edits do not end, as sentences without full stops.
@@ -31,22 +34,40 @@ extension Advice {
   private var reason: String { obstacle.map { ": \($0.words)" } ?? "" }
 
   public var sentence: String {
-    remedies.isEmpty ? help.capitalizedFirst + "." : "What would help in this run: \(help)."
+    guard remedies.isEmpty else { return "What would help in this run: \(help)".withFullStop }
+    // That obstacle names the only remedy.
+    if case .poison = obstacle { return help.capitalizedFirst.withFullStop }
+    let usual = remaining.prefix(1).map { "The usual remedy: \(UsualRemedy(for: nil, against: $0.code).sentence)" }
+    return ([help.capitalizedFirst] + usual).asProse.withFullStop
   }
 
   /// The remedies as a phrase. Those with the same name share one clause: `name (edit, edit)`.
-  ///
-  /// - Parameter length: a longer phrase has the subjects in place of the edits.
-  package func changes(within length: Int = .max) -> String {
+  package func changes() -> String {
     let groups = remedies.inOrderOfTitle.grouped(by: \.name)
-    let whole = enumerated(groups.map { "\($0[0].name) (\($0.map(\.edit).joined(separator: ", ")))" })
-    guard whole.count > length else { return whole }
-    let clauses = groups.map { alike in
-      let subjects = few(alike.map { "`\($0.subject)`" }.withoutRepeats)
-      return "\(alike[0].name) (for \(subjects)\(Change.suffix(sharing: alike.flatMap(\.sharedAnchors))))"
-    }
-    return enumerated(clauses)
+    return enumerated(groups.map { "\($0[0].name) (\($0.map(\.edit).joined(separator: ", ")))" })
   }
+}
+
+extension UsualRemedy {
+  /// Its words, and where to read more.
+  var sentence: String { "\(words) (\(lookUp))" }
+
+  /// For a reader who has other advice already.
+  var reminder: String { "For the usual remedy, \(lookUp)" }
+
+  private var lookUp: String {
+    "see " + patterns.map { "`headway explain \($0.contains(" ") ? "'\($0)'" : $0)`" }.joined(separator: " and ")
+  }
+}
+
+extension String {
+  /// A question has its mark already.
+  package var withFullStop: String { hasSuffix("?") ? self : self + "." }
+}
+
+extension [String] {
+  /// These sentences, with a full stop after each but the last.
+  package var asProse: String { (dropLast().map(\.withFullStop) + suffix(1)).joined(separator: " ") }
 }
 
 extension Advice.Remedy {
@@ -68,6 +89,7 @@ extension Advice.Obstacle {
     case .longOutage(let length):
       "an outage of \(length.written) is too long for retries, and nothing stores the work"
     case .harm(let failure): "those that end it add \(failure.words), and `headway fix` tries more"
+    case .finding(let code): "those that end it add a finding \(code), and `headway fix` tries more"
     case .behavior(let change): "with the edits that end it, \(change.sentence)"
     case .budget: "the search was cut short, and `headway fix` tries more"
     case .unrepeatable: "this run cannot be repeated from its faults and seed, so no edit could be tried"

@@ -117,6 +117,7 @@ extension Article {
     "long_outage": "long outage", "short fault": "long outage", "tolerated": "tolerance", "under": "tolerance",
     "excused": "excuse", "compensated": "compensation", "not checked": "incomplete",
     "term": "ballot", "orchestrator": "orchestration", "responsibility boundaries": "responsibility boundary",
+    "idempotency key": "idempotent", "claim and sweep": "sweep",
     // The verdicts of earlier releases.
     "as declared": "known", "beyond": "known", "inconclusive": "incomplete", "partly checked": "incomplete",
     "not deployed yet": "incomplete", "nothing checked": "incomplete",

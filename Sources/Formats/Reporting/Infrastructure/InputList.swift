@@ -1,3 +1,4 @@
+import Checking
 import Primitives
 import Results
 import Text
@@ -58,7 +59,7 @@ struct InputList {
   private func status(of graph: GraphReport) -> [String] {
     let verdict = graph.verdict(failOn: report.failOn)
     guard verdict != .error else { return ["cannot be checked"] }
-    var words = VerdictLine.counts(of: graph.problems)
+    var words = VerdictLine.counts(of: graph.problems.entries)
     let known = graph.problems.count { !$0.isOpen && !$0.isBlindSpot }
     if known > 0 { words.append("\(known) known") }
     if !graph.blindSpots.isEmpty { words += graph.reservationWords.prefix(graph.hasNothingToCheck ? 1 : 2) }

@@ -114,8 +114,7 @@ public enum ReportJSON {
       if let advice = problem.advice { writer.object("advice") { $0.fields(of: advice) } }
       if let command = problem.trialCommand { writer.field("command", command) }
     }
-    let entries = graph.problems.entries.filter { $0.lead.isOpen && $0.lead.severity != .note }
-    writer.list("entries", entries) { write($1, to: &$0) }
+    writer.list("entries", graph.numberedEntries) { write($1, to: &$0) }
     writer.list("excused", graph.excused) { writer, excused in
       writer.field("expectation", excused.excuse.expectation)
       writer.field("kind", excused.excuse.kind?.rawValue ?? "outcome")
@@ -125,7 +124,7 @@ public enum ReportJSON {
     }
   }
 
-  private static func write(_ entry: ReportEntry, to writer: inout JSONWriter) {
+  static func write(_ entry: ReportEntry, to writer: inout JSONWriter) {
     let lead = entry.lead
     writer.field("code", lead.code)
     writer.field("severity", lead.severity.rawValue)

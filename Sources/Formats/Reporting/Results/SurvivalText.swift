@@ -102,14 +102,15 @@ struct SurvivalText {
     let all = incidents.filter { $0.anomaly != nil }
     return grouped(all) { [$0.anomaly?.code.rawValue, "\($0.repeatsExternal)", $0.because] }.map { group in
       let found = group.compactMap(\.anomaly)
-      let names = enumerated(found.map { "`\(clipped($0.subject))`" }, limit: 12)
       guard group[0].repeatsExternal, group[0].because == nil else {
         // A missing consequence always violates its `implies`, so in a run that passes it has an excuse.
         let isExcused = found[0].account?.reason == .consequenceMissing
         let verdict = isExcused ? ", which is excused while its work is unfinished" : ", which breaks no expectation"
         let remark = group[0].because == nil ? verdict : group[0].acceptance
-        return Entry(words: found[0].code.headline(of: names) + remark, run: group[0].run)
+        let others = likewise(found.dropFirst().map(\.subject), limit: 12)
+        return Entry(words: found[0].damage.clause + others + remark, run: group[0].run)
       }
+      let names = enumerated(found.map { quotedName($0.subject) }, limit: 12)
       let question = "say what \(found.count == 1 ? "it does" : "they do") under `do`, or pass a `key`"
       return Entry(words: "\(names) called twice: \(question)", run: group[0].run)
     }

@@ -42,6 +42,13 @@ public struct PartSet: Sendable {
   /// False where one of them was stopped before its end.
   public var isComplete: Bool { parts.allSatisfy(\.isComplete) }
 
+  /// The position in `order.designs` of the first design that had exactly this text.
+  public func position(ofText text: [UInt8]) throws -> Int? {
+    try order.designs.indices.first { position in
+      try parts.contains { try $0.design(at: position).text?.utf8.elementsEqual(text) == true }
+    }
+  }
+
   /// What all of them found about one design; nil where none of them came to it.
   ///
   /// - Parameter position: in `order.designs`.

@@ -154,7 +154,7 @@ public enum RunFileJSON {
   }
 
   package static func write(_ choices: ForcedChoices, to writer: inout JSONWriter) {
-    if !choices.entries.isEmpty { writer.field("choices", choices.text) }
+    if !choices.text.isEmpty { writer.field("choices", choices.text) }
     if !choices.responseTimes.isEmpty { writer.words("takes", choices.responseTimes.map(\.text)) }
   }
 

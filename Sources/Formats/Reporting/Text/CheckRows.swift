@@ -42,12 +42,18 @@ struct CheckRows {
     text.row("fixed", parts { $0.regressions.filter { $0.state == .fixed }.map { "the saved run \($0.run)" } }, .good)
     if !isBrief { text.row("assumes", parts { $0.assumptions(failOn: report.failOn) }) }
     text.row("not checked", isBrief ? briefGaps : gaps + adviceGaps, .warning)
-    text.row("checked", checked.isEmpty ? [] : [extent], .muted)
+    text.row("checked", checked.isEmpty || briefExtent != nil ? [] : [extent], .muted)
     let fixable = graphs.filter { $0.fix != nil && $0.verdict(failOn: report.failOn) == .fail }.map(\.file)
     guard let first = fixable.first else { return }
     let level = report.failOn == .error ? "" : " --fail-on \(report.failOn.rawValue)"
     let others = fixable.count > 1 ? ["likewise \(enumerated(Array(fixable.dropFirst()), limit: 4))"] : []
     text.row("fix", ["`headway fix \(quotedPath(first))\(level)` has edits that make it pass"] + others, .good)
+  }
+
+  /// Stands for the row `checked` where lines are scarce; nil where that row is written.
+  var briefExtent: String? {
+    guard isBrief, report.graphs.count == 1, let search = graphs[0].search else { return nil }
+    return counted(search.runs, "run") + logsAndSeed
   }
 
   // MARK: At every level of detail
@@ -68,8 +74,8 @@ struct CheckRows {
 
   private func declared(in graph: GraphReport) -> [String] {
     let declared = problems.filter { $0.suppression == .declared && $0.design == graph.file }
-    return list(declared.flatMap { [$0.headline] + ($0.violation.map { $0.alike.map($0.code.headline) } ?? []) })
-      .map { "\($0), by the `outcome` of a scenario" }
+    let damages = declared.map { $0.headline + likewise($0.violation?.alike ?? []) }
+    return damages.isEmpty ? [] : [damages.joined(separator: "; ") + ", by the `outcome` of a scenario"]
   }
 
   private func known(_ isKnown: (Problem) -> Bool, _ how: String) -> [String] {
@@ -139,8 +145,10 @@ struct CheckRows {
     }
     parts += total("random run") { $0.search?.seeds }.map { "\($0) with up to four faults" }
     parts += total("state") { $0.search?.interleavings?.distinctStates }.map { "the interleavings of \($0)" }
-    return enumerated(parts) + (report.logs == .ideal ? ", on ideal logs" : "") + " (seed \(report.seed))"
+    return enumerated(parts) + logsAndSeed
   }
+
+  private var logsAndSeed: String { (report.logs == .ideal ? ", on ideal logs" : "") + " (seed \(report.seed))" }
 
   // MARK: With -v
 

@@ -7,7 +7,13 @@ public import Results
 struct CheckText {
   let graphs: [GraphReport]
   let problems: [Problem]
+  /// Of those problems.
+  let entries: [ReportEntry]
   let report: Report
+
+  init(graphs: [GraphReport], problems: [Problem], report: Report) {
+    (self.graphs, self.problems, entries, self.report) = (graphs, problems, problems.entries, report)
+  }
 
   /// With its last two lines, a failing check has at most 60 lines of entries.
   private static let mostFailingLines = 58
@@ -20,14 +26,15 @@ struct CheckText {
   /// The code of the diagnostic that counts what is not listed; it has no place of its own.
   private static let furtherMistakes = "HW039"
 
-  func write(_ detail: ReportText.Detail, to text: inout StyledText) {
+  /// Returns what it had no row for, and leaves to the line with the version.
+  func write(_ detail: ReportText.Detail, to text: inout StyledText) -> String? {
     let rows = CheckRows(graphs: graphs, problems: problems, report: report, isFull: detail == .full)
     if detail == .full {
       rows.write(to: &text)
       if problems.contains(where: \.isOpen) { text.line() }
-      Self.writeInFull(problems, in: report, to: &text)
+      Self.writeInFull(entries, in: report, to: &text)
     } else if graphs[0].imported != nil {
-      let entries = ProblemEntry.folding(problems.filter { !$0.isFolded }, isImported: true)
+      let entries = ProblemEntry.folding(entries.filter { !$0.lead.isFolded }, isImported: true)
       ProblemEntry.shareRemarks(among: entries)
       for entry in entries {
         let hasSource = entry.lead.severity == .error || entries.count <= Self.mostWithSource
@@ -36,22 +43,23 @@ struct CheckText {
       NoteRows(problems, of: graphs).write(around: rows, to: &text)
     } else if graphs[0].verdict(failOn: report.failOn) == .error {
       // Each error in a file that cannot be read has its own fix, and nothing else was checked.
-      Self.writeInFull(problems, in: report, to: &text)
+      Self.writeInFull(entries, in: report, to: &text)
     } else {
-      writeShort(rows, to: &text)
+      return writeShort(rows, to: &text)
     }
+    return nil
   }
 
   /// For commands without a search, whose diagnostics have no run to repeat.
   static func write(diagnosticsOf graph: GraphReport, to text: inout StyledText) {
     let report = Report(command: .lint, seed: 1, logs: .replicated)
-    writeInFull(graph.problems.filter { $0.diagnostic != nil }, in: report, to: &text)
+    writeInFull(graph.problems.filter { $0.diagnostic != nil }.entries, in: report, to: &text)
   }
 
   /// Each open problem by itself, in the order of the entries.
-  static func writeInFull(_ problems: [Problem], in report: Report, to text: inout StyledText) {
-    let listed = problems.filter { ($0.isOpen || $0.isBlindSpot) && $0.code != furtherMistakes }
-    let open = listed.entries.flatMap(\.problems).map { problem in
+  static func writeInFull(_ entries: [ReportEntry], in report: Report, to text: inout StyledText) {
+    let problems = entries.flatMap(\.problems)
+    let open = problems.filter { ($0.isOpen || $0.isBlindSpot) && $0.code != furtherMistakes }.map { problem in
       var problem = problem
       problem.span = problem.blame?.span ?? problem.span
       return problem
@@ -63,31 +71,35 @@ struct CheckText {
     if left > 0 { limited.sort { $0.severity > $1.severity } }
     for var problem in limited.prefix(mostDiagnostics) + open.filter({ !isLimited($0) }) {
       if problem.isKnown { problem.severity = .note }
-      ProblemEntry(problems: [problem]).write(.full, in: report, to: &text)
+      ProblemEntry(alone: problem).write(.full, in: report, to: &text)
     }
     if left > 0 { text.line("and \(left) more; `--format json` lists them", .muted) }
     for count in problems where count.code == furtherMistakes { text.line(count.message, .muted) }
     if left > 0 { text.line() }
   }
 
-  private func writeShort(_ allRows: CheckRows, to text: inout StyledText) {
-    let folded = ProblemEntry.folding(problems, isImported: false)
+  private func writeShort(_ allRows: CheckRows, to text: inout StyledText) -> String? {
+    let folded = ProblemEntry.folding(entries, isImported: false)
     // A mistyped name may be the cause of all other entries.
     let entries = folded.filter(\.lead.hasMistypedName) + folded.filter { !$0.lead.hasMistypedName }
     ProblemEntry.shareRemarks(among: entries)
+    for (position, entry) in zip(1..., entries) { entry.showsNumber = entry.number != position }
     var rows = allRows
     let hasFailingRuns = !EntryList.told(among: entries).isEmpty
     let room = (hasFailingRuns ? Self.mostFailingLines : Self.mostLines) - StyledText.height(of: rows.write)
-    let sizes = hasFailingRuns && entries.count > EntryList.mostTold ? nil : sizes(of: entries, within: room)
+    let sizes = EntryList.isNeeded(for: entries) ? nil : sizes(of: entries, within: room)
     let isCramped = zip(entries, sizes ?? []).contains { $0.lead.severity == .error && $1 != .withSource }
     if let sizes, !hasFailingRuns || !isCramped {
       write(entries, sizes, to: &text)
     } else {
-      let list = EntryList(entries: entries, report: report)
+      for entry in entries { entry.showsNumber = true }
+      var list = EntryList(entries: entries, report: report)
       rows.isBrief = !list.fits(within: room)
+      list.isSpaced = !rows.isBrief
       list.write(within: Self.mostFailingLines - StyledText.height(of: rows.write), to: &text)
     }
     rows.write(to: &text)
+    return rows.briefExtent
   }
 
   private func write(_ entries: [ProblemEntry], _ sizes: [ProblemEntry.Size], to text: inout StyledText) {
@@ -139,10 +151,9 @@ extension StyledText {
 extension GraphReport {
   /// The runs whose story the short report prints. Tracing them costs further runs, and so does advice.
   public func printedRuns(withAdvice: Bool) -> (violations: [Int], scenarios: [Int]) {
-    let entries = ProblemEntry.folding(problems, isImported: imported != nil)
-    let told = EntryList.told(among: entries)
-    let isList = imported == nil && !told.isEmpty && entries.count > EntryList.mostTold
-    let leads = (isList ? told : entries).map(\.lead).filter { !withAdvice || $0.takesAdvice }
+    let entries = ProblemEntry.folding(problems.entries, isImported: imported != nil)
+    let told = imported == nil && EntryList.isNeeded(for: entries) ? EntryList.told(among: entries) : entries
+    let leads = told.map(\.lead).filter { !withAdvice || $0.takesAdvice }
     return (leads.compactMap { $0.witness?.index }.withoutRepeats, leads.filter { $0.scenario != nil }.map(\.index))
   }
 }

@@ -1,3 +1,4 @@
+import Checking
 import Results
 import Text
 
@@ -49,7 +50,7 @@ struct ObserveText {
   private func writeFindings(to text: inout StyledText) {
     let open = graph.problems.filter(\.isOpen)
     let shown = open.prefix(detail == .full ? .max : Self.mostFindings + open.count(where: \.isAboutFile))
-    CheckText.writeInFull(Array(shown), in: report, to: &text)
+    CheckText.writeInFull(Array(shown).entries, in: report, to: &text)
     if open.count > shown.count { text.line("and \(open.count - shown.count) more; -v lists them", .muted) }
   }
 
@@ -76,7 +77,7 @@ struct ObserveText {
   private var conclusion: String {
     guard let spans = graph.spans else { return "the spans were not judged" }
     let problems = graph.problems.filter { $0.severity != .note }
-    var counts = VerdictLine.counts(of: problems)
+    var counts = VerdictLine.counts(of: problems.entries)
     let known = problems.count { !$0.isOpen }
     if known > 0 { counts.append(counted(known, "known finding")) }
     var details = counts.isEmpty ? [] : ["\(counts.joined(separator: ", ")) in \(graph.file)"]

@@ -14,34 +14,31 @@ final class ProblemEntry {
   /// How much of an entry is printed. Every size names every place.
   enum Size {
     case full, withSource, withoutSource, placesAndFix, places
-    /// In an `EntryList`: a short story and the edit; then with the source line; then with the edit's remarks too.
-    case outline, outlineAndSource, outlineAndRemarks
+    /// In an `EntryList`: a short story and the edit; with the source line, and the story cut to one line; with both
+    /// in full; and with the edit's remarks too.
+    case outline, glimpseAndSource, outlineAndSource, outlineAndRemarks
   }
 
-  let problems: [Problem]
-  /// The places of an imported design span many files, and are listed by file.
-  let isImported: Bool
-  /// Nil unless it is about a blame.
-  let blamed: ReportEntry?
+  private let subject: any EntrySubject
   /// The `remarks` of the entries above it, which it does not repeat.
   private var said: [String] = []
+  /// As `fix --entry` takes it; nil for a note, and for imported designs, whose report joins their entries.
+  private(set) var number: Int?
+  /// False where its position in the report is its number.
+  var showsNumber = false
 
-  init(problems: [Problem], isImported: Bool = false) {
-    self.problems = problems
-    self.isImported = isImported
-    blamed = nil
+  init(_ subject: any EntrySubject) { self.subject = subject }
+
+  convenience init(alone problem: Problem) {
+    self.init(problem.blame == nil ? AlikeProblems(problems: [problem]) : BlamedRuns(problems: [problem]))
   }
 
-  init(_ entry: ReportEntry) {
-    problems = [entry.lead] + entry.problems.dropFirst()
-    isImported = false
-    blamed = entry
-  }
+  var problems: [Problem] { subject.problems }
 
   /// The problem that is shown in full.
   var lead: Problem { problems[0] }
 
-  var cause: Cause? { blamed?.cause ?? lead.cause }
+  var cause: Cause? { subject.entry?.cause ?? lead.cause }
 
   /// Follows "with"; nil if it has no cause.
   var causeWords: String? {
@@ -53,24 +50,42 @@ final class ProblemEntry {
   private static let traceLimit = 80
   /// More would make the line too long to read.
   private static let mostTolerances = 2
-  /// In characters, so that the story fits two lines, and the edit one.
-  private static let longestOutline = 160
-  private static let longestBriefEdit = 86
+  /// In characters, so that a note fits two lines, or one.
+  private static let longestOutline = 169
+  private static let longestLine = 86
 
   /// The entries of the short report. The notes of imported designs are left to `NoteRows`.
-  static func folding(_ problems: [Problem], isImported: Bool) -> [ProblemEntry] {
-    let listed = problems.filter { $0.isOpen && !(isImported && ($0.severity == .note || $0.isBlindSpot)) }
-    let kinds = Array(listed.entries.enumerated()).grouped { position, entry -> [String?] in
+  static func folding(_ entries: [ReportEntry], isImported: Bool) -> [ProblemEntry] {
+    let listed = entries.filter {
+      $0.lead.isOpen && !(isImported && ($0.lead.severity == .note || $0.lead.isBlindSpot))
+    }
+    let kinds = Array(listed.enumerated()).grouped { position, entry -> [String?] in
       guard entry.kind == nil else { return ["\(position)"] }
       let lead = entry.lead
       return [lead.code, lead.severity.rawValue, lead.causeSuffix, lead.variant, lead.violation?.worsening?.words]
         + [isImported ? lead.diagnostic?.hint?.pattern : nil, lead.shownViolation?.account?.expiredRow?.name]
     }
+    var count = 0
+    let numbers = listed.map { $0.hasNumber && !isImported ? exchange(&count, with: count + 1) + 1 : nil }
     return kinds.map { alike in
-      let first = alike[0].element
-      return first.kind == nil
-        ? ProblemEntry(problems: alike.map(\.element.lead), isImported: isImported) : .init(first)
+      let entry = ProblemEntry(subject(of: alike.map(\.element), isImported: isImported))
+      entry.number = numbers[alike[0].offset]
+      return entry
     }
+  }
+
+  private static func subject(of alike: [ReportEntry], isImported: Bool) -> any EntrySubject {
+    let first = alike[0]
+    guard first.kind != nil else { return AlikeProblems(problems: alike.map(\.lead), isImported: isImported) }
+    let problems = [first.lead] + first.problems.dropFirst()
+    return first.lead.blame == nil
+      ? AlikeProblems(problems: problems, entry: first) : BlamedRuns(problems: problems, entry: first)
+  }
+
+  /// The first entry also says what the numbers are for.
+  private var numberSuffix: String {
+    guard showsNumber, let number else { return "" }
+    return number == 1 ? " (#1: `fix --entry 1`)" : " (#\(number))"
   }
 
   func write(_ size: Size, in report: Report, to text: inout StyledText) {
@@ -80,16 +95,17 @@ final class ProblemEntry {
       writeRun(to: &text)
     case .withSource, .withoutSource:
       excerpt(hasSource: size == .withSource, shortNotes(in: report, text.style.glyphs)).write(to: &text)
-    case .outline, .outlineAndSource, .outlineAndRemarks:
-      let notes = briefNotes(withRemarks: size == .outlineAndRemarks, in: report, text.style.glyphs)
+    case .outline, .glimpseAndSource, .outlineAndSource, .outlineAndRemarks:
+      let events = size == .glimpseAndSource ? glimpse ?? outline : outline
+      let notes = briefNotes(telling: events, withRemarks: size == .outlineAndRemarks, in: report, text.style.glyphs)
       var excerpt = excerpt(hasSource: size != .outline, notes)
       (excerpt.hasMarks, excerpt.related) = (false, [])
       excerpt.write(to: &text)
     case .placesAndFix, .places:
       let title = RuleBook.guide(to: lead.code)?.title ?? lead.diagnostic?.message ?? lead.message
-      let words = "\(lead.isAboutFile ? lead.message : title)\(lead.causeSuffix): \(places)"
+      let words = "\(lead.isAboutFile ? lead.message : title)\(lead.causeSuffix): \(subject.places)\(numberSuffix)"
       text.heading(lead.severity, lead.code, words + (codeRemark.map { "; \($0)" } ?? ""), .plain)
-      Excerpt.write(comparisons + (size == .placesAndFix ? remedies : []), gutter: 1, to: &text)
+      Excerpt.write(subject.comparisons + (size == .placesAndFix ? remedies : []), gutter: 1, to: &text)
     }
   }
 
@@ -97,10 +113,7 @@ final class ProblemEntry {
     var span = lead.span
     if !hasSource || lead.diagnostic?.severity == .note { span?.text = "" }
     if case .finding(_, _?) = lead.source, span?.endColumn == 1 { span = nil }
-    var related = lead.diagnostic?.related ?? []
-    if let finding = lead.diagnostic, finding.span.line != lead.span?.line, lead.blame != nil {
-      related.append(Diagnostic.Related(span: finding.span, message: ""))
-    }
+    let related = subject.related
     let isQuoted = !lead.isAboutFile && lead.span?.text.isEmpty == false
     let isBeside = { (other: Diagnostic.Related) in isQuoted && other.span.file == self.lead.span?.file }
     var remarks = related.filter { !isBeside($0) }.map {
@@ -108,33 +121,11 @@ final class ProblemEntry {
       return Excerpt.Note(label: "see", text: "\(place): \($0.message)")
     }
     remarks.add("note", codeRemark)
-    var excerpt = Excerpt(
-      severity: lead.severity, code: lead.code, message: (lead.diagnostic?.message ?? lead.message) + lead.causeSuffix,
-      file: lead.file, span: span, related: hasSource ? related.filter(isBeside) : [], notes: remarks + notes)
-    guard lead.blame != nil else { return excerpt }
-    excerpt.message = lead.title
-    excerpt.remark = ([", with \(lead.causeWords)"] + (blamed?.placeWords ?? [])).joined(separator: "; ")
-    return excerpt
+    return Excerpt(
+      severity: lead.severity, code: lead.code, message: subject.heading, file: lead.file, span: span,
+      related: hasSource ? related.filter(isBeside) : [], notes: remarks + notes,
+      remark: subject.placeRemark + numberSuffix)
   }
-
-  /// How it differs from the baseline, and what else its runs show.
-  private var comparisons: [Excerpt.Note] {
-    var notes: [Excerpt.Note] = []
-    if let blamed, lead.blame != nil {
-      for words in blamed.worsenings { notes.add("new", words) }
-      let alike = problems.flatMap { $0.violation?.alike ?? [] }.withoutRepeats.map(quotedName)
-      let others = blamed.otherDamages + (alike.isEmpty ? [] : ["likewise \(enumerated(alike, limit: 30))"])
-      notes.add("also", others.isEmpty ? nil : others.joined(separator: "; "))
-      return notes
-    }
-    notes.add("why", expiry)
-    notes.add("new", lead.violation?.worsening?.words)
-    let others = problems.flatMap(\.consequences).map(\.failure.words).withoutRepeats
-    if !others.isEmpty { notes.add("also", "\(enumerated(others)), by the same fault") }
-    return notes
-  }
-
-  private var expiry: String? { (lead.shownViolation?.account ?? undeclared?.account)?.expiredRow?.words }
 
   private var codeRemark: String? {
     let dependsOnCode = problems.contains { $0.diagnostic?.dependsOnCode == true }
@@ -149,12 +140,12 @@ final class ProblemEntry {
     if let run = lead.shownViolation {
       let origin = run.path == nil ? "seed \(run.seed ?? report.seed)" : "one interleaving"
       let reached = "reached in \(counted(run.steps, "step")) (\(origin)): \(run.causeWords)"
-      notes.add("rule", lead.blame == nil ? nil : lead.diagnostic?.message)
-      notes.add("seen", lead.diagnostic == nil && lead.blame == nil ? reached : "\(run.complaint); \(reached)")
+      notes += subject.rules
+      notes.add("seen", lead.title == run.complaint ? reached : "\(run.complaint); \(reached)")
       if !run.alike.isEmpty { notes.add("also", "with the same structure: \(abridged(run.alike))") }
     }
     notes.add("row", history(glyphs))
-    notes.add("why", expiry)
+    notes.add("why", lead.expiry)
     notes.add("new", lead.violation?.worsening?.words)
     for other in lead.consequences { notes.add("also", "\(other.code.rawValue): \(other.complaint)") }
     for other in lead.merged where other.scenario != nil { notes.add("also", other.message) }
@@ -162,7 +153,8 @@ final class ProblemEntry {
     let explain = lead.diagnostic == nil || lead.isAboutFile ? "" : "   (headway explain \(lead.code))"
     // The epilogue of a scenario has its advice.
     notes.add("fix", lead.scenario == nil ? lead.advice?.help : nil)
-    notes.add("help", lead.diagnostic?.hint.map { $0 + explain } ?? (lead.blame == nil ? nil : lead.hint))
+    notes.add("help", lead.diagnostic?.hint.map { $0 + explain })
+    notes.add("help", subject.usualHelp)
     return notes + offer
   }
 
@@ -183,42 +175,37 @@ final class ProblemEntry {
   private func shortNotes(in report: Report, _ glyphs: TextStyle.Glyphs) -> [Excerpt.Note] {
     var notes: [Excerpt.Note] = []
     if !lead.sharedWith.isEmpty { notes.add("from", enumerated([lead.design] + lead.sharedWith, limit: 6)) }
-    // The message need not name the subject of the run, or the parts that are built the same way.
-    let isUnnamed =
-      lead.witness.map { !$1.alike.isEmpty || !lead.message.contains($1.account?.row ?? $1.subject) } ?? false
-    if lead.blame != nil {
-      notes += rules
-    } else if isUnnamed || problems.count > 1 && !isImported {
-      notes.add("at", places)
-    }
+    notes += subject.rules
+    notes.add("at", subject.unnamedPlaces)
     notes.add("seen", story(glyphs))
     notes.add("row", history(glyphs))
-    notes += comparisons
+    notes += subject.comparisons
     notes += remedies
     notes += offer
     let explain = RuleBook.guide(to: lead.code).map { "headway explain \($0.code)" }
     notes.add("look", look(in: report) ?? explain, isCommand: true)
-    guard isImported else { return notes }
-    let others = problems.dropFirst().map { NamedPlace(file: $0.file, line: $0.span?.line, name: $0.label + $0.alike) }
-    return notes
-      + NamedPlace.lists(of: others).enumerated().map {
-        Excerpt.Note(label: $0 == 0 ? "also" : "", text: $1, isListItem: true)
-      }
+    return notes + subject.placesByFile
   }
 
-  private func briefNotes(withRemarks: Bool, in report: Report, _ glyphs: TextStyle.Glyphs) -> [Excerpt.Note] {
+  private func briefNotes(telling events: [String], withRemarks: Bool, in report: Report, _ glyphs: TextStyle.Glyphs)
+    -> [Excerpt.Note]
+  {
     var notes: [Excerpt.Note] = []
-    if lead.blame == nil, problems.count > 1 { notes.add("at", places) }
-    notes.add("seen", joined(outline, glyphs) ?? story(glyphs))
-    notes += comparisons
+    notes.add("at", problems.count > 1 ? subject.unnamedPlaces : nil)
+    notes.add("seen", joined(events, glyphs) ?? story(glyphs))
+    notes += subject.comparisons
     if let advice = lead.advice, advice.isComplete {
       let edits = advice.changes()
       let count = "\(advice.names) (\(counted(advice.remedies.count, "edit")) in -v)"
-      notes.add(
-        "fix", withRemarks || advice.remedies.count == 1 || edits.count <= Self.longestBriefEdit ? edits : count)
-      for sentence in withRemarks ? advice.notes.omitting(said).sentences : [] { notes.add("", sentence) }
+      let isShort = advice.remedies.count == 1 || edits.count <= Self.longestLine
+      let remarks = advice.notes.omitting(said)
+      let fix = withRemarks || isShort ? edits : count
+      let hasRoom = withRemarks || remarks.isSafe || "\(fix); \(remarks.mark)".count <= Self.longestLine
+      notes.add("fix", "\(fix); \(hasRoom ? remarks.mark : "-v has a question")")
+      for sentence in withRemarks ? remarks.costSentences : [] { notes.add("", sentence) }
+      notes.add("help", lead.hint)
     } else {
-      notes.add("help", lead.usualRemedy ?? lead.help)
+      notes.add("help", (withRemarks ? lead.usualRemedy : subject.briefHelp) ?? lead.help)
     }
     notes += offer
     notes.add("look", look(in: report), isCommand: true)
@@ -231,19 +218,12 @@ final class ProblemEntry {
     return run?.command("lab", on: lead.design, in: report)
   }
 
-  /// What the rules say that predict its blame, one finding for each.
-  private var rules: [Excerpt.Note] {
-    problems.compactMap(\.diagnostic).grouped(by: \.code).map { findings in
-      let code = findings[0].code == lead.code ? "" : " (\(findings[0].code))"
-      return Excerpt.Note(label: "rule", text: findings[0].message + code)
-    }
-  }
-
   /// One line for `tolerate`, from the entries that were tried on the runs of these problems.
   var offer: [Excerpt.Note] {
     let offers = problems.map(\.toleranceOffers).filter { !$0.isEmpty }
     // A line that leaves some runs of a defect would not remove its entry.
-    guard let first = offers.first, blamed == nil || offers.count == problems.count(where: { $0.violation != nil })
+    guard let first = offers.first,
+      subject.entry == nil || offers.count == problems.count(where: { $0.violation != nil })
     else { return [] }
     let all = offers.flatMap(\.self).withoutRepeats
     let shown = all.count <= Self.mostTolerances ? all : first
@@ -254,23 +234,13 @@ final class ProblemEntry {
   }
 
   /// All of it in one line of a list, which begins with the number of its line.
-  var summary: String {
-    if let blamed, lead.blame != nil {
-      return ([lead.title] + blamed.placeWords + comparisons.map { "\($0.label): \($0.text)" }).joined(separator: "; ")
-    }
-    let others = blamed?.placeWords ?? (problems.count > 1 || lead.span?.file != nil ? ["at \(places)"] : [])
-    return ([lead.diagnostic?.message ?? lead.message] + others).joined(separator: "; ")
-  }
+  var summary: String { subject.summary + numberSuffix }
 
   private func history(_ glyphs: TextStyle.Glyphs) -> String? {
-    guard let account = lead.shownViolation?.account ?? undeclared?.account, let row = account.row else {
+    guard let account = lead.shownAccount, let row = account.row else {
       return nil
     }
     return account.history.map { "\(row): " + (joined($0, glyphs) ?? "") }
-  }
-
-  private var places: String {
-    (isImported ? [lead] : problems).map { $0.label + $0.lineSuffix + $0.alike }.joined(separator: ", ")
   }
 
   private func story(_ glyphs: TextStyle.Glyphs) -> String? { joined(storyLines ?? [], glyphs) }
@@ -281,29 +251,34 @@ final class ProblemEntry {
 
   /// Kept, because an entry is written in several sizes to find one that fits.
   private lazy var storyLines = tellStory()
-  private lazy var outline: [String] = {
-    guard let shown = lead.shownViolation else { return [] }
-    return Story.outline(of: shown.anomaly, in: shown.trace, blamed: lead.blame, length: Self.longestOutline)
-  }()
+  private lazy var outline = events([4], within: Self.longestOutline) ?? events([3], within: .max) ?? []
+  /// As much of the story as one line holds; nil if that is less than half of its events.
+  private(set) lazy var glimpse = events(outline.count > 2 ? [4, 3, 2] : [2, 1], within: Self.longestLine)
 
-  private func tellStory() -> [String]? {
-    guard let anomaly = lead.shownViolation?.anomaly ?? undeclared else { return nil }
-    let story = Story(of: anomaly, in: lead.witness?.violation.trace ?? lead.trace)
-    return story.lines.isEmpty ? lead.runWords.map { [$0] } : story.lines.map(\.text)
+  /// The first of these numbers of events that takes at most `length` characters.
+  private func events(_ counts: [Int], within length: Int) -> [String]? {
+    guard let shown = lead.shownViolation else { return nil }
+    for count in counts {
+      let events = Story.outline(of: shown.anomaly, in: shown.trace, blamed: lead.blame, limit: count)
+      if events.joined(separator: " → ").count <= length { return events }
+    }
+    return nil
   }
 
-  /// The anomaly by which a scenario fails.
-  private var undeclared: AnomalyReport? {
-    lead.scenario.flatMap { run in run.decisiveAnomaly.map { run.anomalies[$0] } }
+  private func tellStory() -> [String]? {
+    guard let anomaly = lead.shownViolation?.anomaly ?? lead.undeclared else { return nil }
+    let story = Story(of: anomaly, in: lead.witness?.violation.trace ?? lead.trace)
+    return story.lines.isEmpty ? lead.runWords.map { [$0] } : story.lines.map(\.text)
   }
 
   /// `fix` is the result of trying edits, and `help` is a suggestion that nobody has tried.
   fileprivate var remedies: [Excerpt.Note] {
     var notes: [Excerpt.Note] = []
-    let place = problems.count > 1 && lead.blame == nil ? "at \(lead.label): " : ""
+    let place = subject.placeOfAdvice
     if let advice = lead.advice, !advice.remedies.isEmpty {
-      notes.add("fix", place + ([advice.changes()] + advice.shortfalls).joined(separator: ". "))
-      for sentence in advice.notes.omitting(said).sentences { notes.add("", sentence) }
+      let remarks = advice.notes.omitting(said)
+      notes.add("fix", place + ([advice.changes() + (remarks.isSafe ? "; safe" : "")] + advice.shortfalls).asProse)
+      for sentence in remarks.isSafe ? remarks.costSentences : remarks.sentences { notes.add("", sentence) }
     } else if let help = lead.advice?.help {
       notes.add("fix", place + (said.contains(help) ? "no edit was found" : help))
     }
@@ -345,29 +320,8 @@ extension Problem {
     }
   }
 
-  /// Names it in a list of places.
-  fileprivate var label: String {
-    guard case .finding(let finding, _) = source else { return isAboutFile ? token : headline }
-    if harmfulDefault != nil { return clipped(subject) }
-    let marked = token.split { $0 == " " || $0 == ":" }.map(String.init)
-    let effect =
-      witness.flatMap { $1.subject == subject ? nil : $1.subject } ?? finding.names.first(where: marked.contains)
-    return [subject, effect ?? subject].map { clipped($0.withoutAsyncSuffix) }.withoutRepeats
-      .joined(separator: "/")
-  }
-
-  fileprivate var lineSuffix: String {
-    span.map { span in span.file.map { " (\($0):\(span.line))" } ?? " (line \(span.line))" } ?? ""
-  }
-
-  /// The parts that are built like the subject of its run.
-  fileprivate var alike: String {
-    let others = witness?.violation.alike ?? []
-    return others.isEmpty ? "" : " and likewise \(enumerated(others.map { clipped($0) }, limit: 30))"
-  }
-
   /// The start of the text that its span marks.
-  private var token: String {
+  var token: String {
     guard let span else { return "" }
     let length = span.line == span.endLine ? span.endColumn - span.column : Int.max
     return String(span.text.dropFirst(max(0, span.column - 1)).prefix(min(40, max(0, length))))
@@ -378,7 +332,7 @@ extension Problem {
   /// Its message, source lines and help, as `check` prints them.
   package func excerpt(width: Int, isASCII: Bool) -> [String] {
     var text = StyledText(style: TextStyle(isColoured: false, glyphs: isASCII ? .ascii : .unicode, width: width))
-    let entry = ProblemEntry(problems: [self])
+    let entry = ProblemEntry(alone: self)
     var notes = entry.remedies
     notes.add("look", RuleBook.guide(to: code).map { "headway explain \($0.code)" }, isCommand: true)
     entry.excerpt(hasSource: true, notes).write(to: &text)

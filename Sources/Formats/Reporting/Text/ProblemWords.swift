@@ -1,8 +1,10 @@
+import Checking
 import DesignRules
 import Explaining
 import GraphFile
 import Primitives
 import ProgressGraph
+import Remedies
 public import Results
 import Text
 
@@ -24,17 +26,30 @@ extension Problem {
   }
 
   /// What heads its entry: the damage of its run and the condition for it, or else its message.
-  var title: String {
-    guard let violation, let blame else { return message }
+  package var title: String {
+    guard let violation, let blame = blame ?? blameOfFaults else { return message }
     return violation.damage.clause + (blame.conditionWords.map { " if \($0)" } ?? "")
   }
 
-  var usualRemedy: String? { violation.flatMap { blame?.usualRemedy(against: $0.code) } }
+  /// No mistake is blamed in an imported design. Where no rule names one either, the condition is the run's faults.
+  private var blameOfFaults: Blame? {
+    guard isImported, case .violation(let violation) = source else { return nil }
+    var blame = Blame(Blame.ID(.other), if: violation.path == nil ? .faults : .rareOrder, at: nil)
+    blame.run = RunSpecification(violation)
+    return blame
+  }
 
-  /// A few words for a list. They do not depend on which run is the witness.
+  /// Nil if it has no blame.
+  var usualRemedy: String? { blame == nil ? nil : usual?.sentence }
+
+  var usual: UsualRemedy? {
+    let code = violation?.code ?? scenario.flatMap { run in run.decisiveAnomaly.map { run.anomalies[$0].code } }
+    return isOpen ? code.map { UsualRemedy(for: blame, against: $0) } : nil
+  }
+
+  /// A few words for a list: the damage of its run and where the work ends, or else its subject.
   public var headline: String {
-    if let headline = violation?.momentHeadline { return headline }
-    if let shown = violation { return shown.code.headline(of: clipped(shown.subject)) + (shown.ending?.label ?? "") }
+    if let shown = violation { return shown.damage.clause + (shown.ending?.label ?? "") }
     if let harm = harmfulDefault {
       return "\(clipped(subject)): \(harm.isQuietLoss ? "loses work" : "fails") with \(harm.words)"
     }
@@ -43,10 +58,18 @@ extension Problem {
     return RuleBook.guide(to: code).map { "\(clipped(subject)): \($0.title)" } ?? message
   }
 
+  /// Its name on a screen: its `title` if it has a blame, and otherwise a few words.
+  package var plainWords: String { (blame == nil ? scenarioFailure?.damage ?? headline : title).unquoted }
+
+  /// The failure of a scenario against which nothing else speaks.
+  package var scenarioFailure: FailureID? {
+    scenario.flatMap { $0.mismatches.isEmpty && $0.unstruck.isEmpty ? $0.failures.first : nil }
+  }
+
   /// The cause and the faults of its run; nil if it has no run.
   public var runWords: String? {
-    guard let faults = shownViolation?.causeWords ?? run.map({ RunCauses($0.faults).words }) else { return nil }
-    return cause ?? .noFault > .race ? "\(causeWords): \(faults)" : faults
+    guard let faults = shownViolation?.shrunk.causeWords ?? run.map({ RunCauses($0.faults).words }) else { return nil }
+    return blame?.cause ?? cause ?? .noFault > .race ? "\(causeWords): \(faults)" : faults
   }
 
   public var heading: String {
@@ -70,7 +93,8 @@ extension Problem {
   var takesAdvice: Bool { diagnostic == nil || violation != nil }
   var advice: Advice? { takesAdvice ? witness?.violation.advice ?? scenario?.advice : nil }
 
-  /// What the reader or a rule suggests. No run has tested it, so an edit that ends the problem replaces it.
+  /// What the reader or a rule suggests, or else the usual remedy. No run has tested it, so a usual edit that ends the
+  /// problem replaces it.
   var hint: String? {
     if case .skippedInput(let input) = source { return input.hint }
     if scenario?.unstruck.isEmpty == false { return "name a point that the run reaches, or a lower `nth`" }
@@ -78,12 +102,17 @@ extension Problem {
     if let scenario, scenario.expected != nil, scenario.decisiveAnomaly == nil {
       return "set the scenario's `outcome` to what it shows"
     }
-    return advice?.isComplete == true
-      ? nil : diagnostic?.hint ?? (advice?.remedies.isEmpty == false ? nil : usualRemedy)
+    if let advice, advice.isComplete { return advice.isUsual ? nil : usual.map { "usually: \($0.sentence)" } }
+    guard let own = diagnostic?.hint else { return usual?.sentence }
+    return ([own] + (blame == nil ? [] : [usual?.reminder].compactMap(\.self))).asProse
   }
 
-  /// For formats with room for only one of the two.
-  public var help: String? { hint ?? advice?.help }
+  /// The advice and the hint, for formats with one place for both.
+  public var help: String? {
+    guard let advice, !advice.remedies.isEmpty else { return hint ?? advice?.help }
+    if !advice.isComplete, diagnostic?.hint != nil { return hint }
+    return ([advice.help] + [hint?.capitalizedFirst].compactMap(\.self)).asProse
+  }
 }
 
 extension Cause {
@@ -158,7 +187,7 @@ extension Ending {
   }
 
   /// Follows a headline.
-  package var label: String { isAccepted ? node.map { " at \(clipped($0))" } ?? "" : ", not accepted" }
+  package var label: String { isAccepted ? node.map { " at \(quotedName($0))" } ?? "" : ", not accepted" }
 }
 
 extension [Problem] {

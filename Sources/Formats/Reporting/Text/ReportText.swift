@@ -1,3 +1,4 @@
+import Checking
 public import Results
 
 /// A report for people: the problems of each graph, or a run as a trace. The verdict is the last line.
@@ -41,22 +42,25 @@ public enum ReportText {
       case .full: true
       }
     }
-    for (position, graph) in separate.enumerated() {
+    let parts = separate.map { CheckText(graphs: [$0], problems: $0.problems, report: report) }
+    var extent: String?
+    for (position, part) in parts.enumerated() {
       if brief.count + position > 0, detail != .verdict { text.line() }
-      if detail != .verdict {
-        CheckText(graphs: [graph], problems: graph.problems, report: report).write(detail, to: &text)
-      }
-      if detail != .full, !isAlone { VerdictLine(of: graph, in: report, isLast: false).write(to: &text) }
+      if detail != .verdict { extent = part.write(detail, to: &text) }
+      guard detail != .full, !isAlone else { continue }
+      VerdictLine(of: part.graphs[0], in: report, isLast: false, entries: part.entries).write(to: &text)
     }
     if detail == .short, brief.count + separate.count < report.graphs.count {
       if brief.count + separate.count > 0 { text.line() }
       var imported = report
       imported.graphs.removeAll { $0.imported == nil }
       imported.skipped = []
-      CheckText(graphs: imported.graphs, problems: imported.problems.ranked, report: report).write(detail, to: &text)
+      let together = CheckText(graphs: imported.graphs, problems: imported.problems.ranked, report: report)
+      extent = together.write(detail, to: &text)
     }
-    if detail != .verdict { summarise(report, detail, to: &text) }
-    VerdictLine(closing: report).write(to: &text)
+    if detail != .verdict { summarise(report, detail, extent: extent, to: &text) }
+    VerdictLine(closing: report, entries: isAlone && report.skipped.isEmpty ? parts.first?.entries : nil).write(
+      to: &text)
   }
 
   /// True for a graph file with exit code 0, in the short report of a check of several designs.
@@ -65,7 +69,7 @@ public enum ReportText {
       && graph.verdict(failOn: report.failOn) == .pass
   }
 
-  private static func summarise(_ report: Report, _ detail: Detail, to text: inout StyledText) {
+  private static func summarise(_ report: Report, _ detail: Detail, extent: String?, to text: inout StyledText) {
     var graphFiles = report
     graphFiles.graphs.removeAll { $0.imported != nil || isOneLine($0, in: report, detail) }
     if report.command == .check, graphFiles.graphs.count > 1 { AnomalyTable(report: graphFiles).write(to: &text) }
@@ -79,7 +83,7 @@ public enum ReportText {
       let logs = report.logs == .ideal ? ", on ideal logs" : ""
       more = "seed \(report.seed)\(logs); for warnings and details, check one file or add -v"
     }
-    text.paragraph(programVersion + (more.map { "; \($0)" } ?? ""), .muted)
+    text.paragraph([programVersion, extent, more].compactMap(\.self).joined(separator: "; "), .muted)
     if let off = report.rulesOffWords { text.paragraph(off, .warning) }
   }
 }

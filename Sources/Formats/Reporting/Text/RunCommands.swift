@@ -24,7 +24,9 @@ extension RunSpecification {
     if let load { options.append("--load \(quoted(load))") }
     options += same == [] ? ["--load 1"] : (same ?? []).map { "--same \(quoted($0))" }
     options += (starts ?? []).map { "--start \(quoted($0))" }
-    if !choices.entries.isEmpty { options.append("--choose \(quoted(choices.text))") }
+    // A scenario names its own branches.
+    let hasChoices = scenario == nil ? !choices.text.isEmpty : !choices.entries.isEmpty
+    if hasChoices { options.append("--choose \(quoted(choices.text))") }
     options += choices.responseTimes.map { "--takes \(quoted($0.text))" }
     if seed ?? usual != 1 { options.append("--seed \(seed ?? usual)") }
     return options

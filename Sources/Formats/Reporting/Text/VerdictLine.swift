@@ -12,10 +12,12 @@ struct VerdictLine {
   private var details: [String]
 
   /// The verdict of a check on one graph.
-  init(of graph: GraphReport, in report: Report, isLast: Bool) {
+  ///
+  /// - Parameter entries: those that it counts, if the caller has them already.
+  init(of graph: GraphReport, in report: Report, isLast: Bool, entries: [ReportEntry]? = nil) {
     let part = isLast ? report : report.only(graph)
     let reservations = isLast && !report.blindSpotWords.isEmpty ? report.blindSpotWords : graph.reservationWords
-    self.init(of: part, subject: graph.file, [graph.expectationWords].compactMap(\.self) + reservations)
+    self.init(of: part, subject: graph.file, [graph.expectationWords].compactMap(\.self) + reservations, entries)
     if graph.isOpen, part.isComplete { details.append(graph.search?.rounds.stop?.verdictWords ?? "cut short") }
     if part.verdict == .pass, let weakest = graph.limits?.weakestWords { details.append(weakest) }
     if part.verdict == .pass, graph.search?.outageGaps?.isEmpty == false {
@@ -34,8 +36,8 @@ struct VerdictLine {
   }
 
   /// The verdict of a check on several graphs, or on none.
-  init(of report: Report) {
-    self.init(of: report, subject: Self.tally(of: report), report.blindSpotWords)
+  private init(of report: Report, entries: [ReportEntry]?) {
+    self.init(of: report, subject: Self.tally(of: report), report.blindSpotWords, entries)
     guard word == .incomplete, report.isComplete else { return }
     if report.unjudgedCount > 0 { details.append("\(counted(report.unjudgedCount, "expectation")) not tested") }
     if case let open = report.graphs.count(where: \.isOpen), open > 0 { details.append("\(open) cut short") }
@@ -43,21 +45,21 @@ struct VerdictLine {
   }
 
   /// The verdict of a whole check, of however many graphs.
-  init(closing report: Report) {
+  init(closing report: Report, entries: [ReportEntry]? = nil) {
     if report.graphs.count == 1 {
-      self.init(of: report.graphs[0], in: report, isLast: true)
+      self.init(of: report.graphs[0], in: report, isLast: true, entries: entries)
     } else {
-      self.init(of: report)
+      self.init(of: report, entries: entries)
     }
   }
 
-  private init(of report: Report, subject: String, _ remarks: [String]) {
-    let problems = report.problems
+  private init(of report: Report, subject: String, _ remarks: [String], _ given: [ReportEntry]?) {
+    let entries = given ?? report.problems.entries
     let known = report.knownFailureCount
     let passes = report.verdict == .pass
-    let counts = (passes && known > 0 ? [counted(known, "known failure")] : []) + Self.counts(of: problems)
+    let counts = (passes && known > 0 ? [counted(known, "known failure")] : []) + Self.counts(of: entries)
     details = [counts.isEmpty ? subject : "\(counts.joined(separator: ", ")) in \(subject)"] + remarks
-    if passes, report.hasInfrastructure, problems.contains(where: { $0.isOpen && $0.severity == .warning }) {
+    if passes, report.hasInfrastructure, entries.contains(where: { $0.lead.isOpen && $0.lead.severity == .warning }) {
       details.append("only errors fail, unless you pass --fail-on warning")
     }
     if let bound = report.boundWords { details.append(bound) }
@@ -121,8 +123,8 @@ struct VerdictLine {
   }
 
   /// The open entries that are errors and warnings. Blind spots have counts of their own.
-  static func counts(of problems: [Problem]) -> [String] {
-    let open = problems.entries.map(\.lead).filter { $0.isOpen && !$0.isBlindSpot }
+  static func counts(of entries: [ReportEntry]) -> [String] {
+    let open = entries.map(\.lead).filter { $0.isOpen && !$0.isBlindSpot }
     return [Severity.error, .warning].compactMap { severity in
       let count = open.count { $0.severity == severity }
       return count > 0 ? counted(count, severity.rawValue) : nil

@@ -191,6 +191,9 @@ struct ChainWords {
     if let answer = TurnWords(words: self).answer(event) { return answer + request(of: event) }
     let node = shortName(event.node)
     let object = shortName(event.object)
+    if event.verb == .deduplicated, namesRequests {
+      return "\(node) skips \(object)\(self.request(of: event)) as a repeat"
+    }
     let request = name(of: event.root)
     let hasSecondRun = chain.links.map { trace[$0.position] }.contains {
       $0.verb == .journaled && $0.links.work == event.links.work
@@ -232,6 +235,7 @@ struct ChainWords {
     case .timedOut: "\(node) times out" + (isCall ? " on \(target)" : step) + timeout(of: event)
     case .refused: isCall ? "\(target) refuses the call from \(node)" : "\(node) is refused\(step)"
     case .failed: isCall ? "\(node) gets an error from \(target)" : "\(node) fails\(step)"
+    case .terminal where event.rollsBack: "\(node) fails\(step), so its tx is rolled back"
     case .terminal: "\(node) fails with a terminal error" + (step.isEmpty ? "" : " (\(shortName(event.object)))")
     case .cancelled: "\(node) fails\(step): its key was cancelled"
     case .poisoned: "\(node) always fails\(step) (poison)"

@@ -33,16 +33,16 @@ public struct Story: Equatable, Sendable {
     self.init(of: anomaly, CausalChain(to: anomaly, in: trace), graph: graph)
   }
 
-  /// The four events that matter most, or three if those take more characters than `length`.
-  static func outline(of anomaly: AnomalyReport, in trace: [TraceEvent], blamed blame: Blame?, length: Int) -> [String]
-  {
-    func lines(_ limit: Int) -> [String] {
-      let chain = CausalChain(to: anomaly, in: trace, as: (limit, { blame?.isShown(by: $0) ?? false }))
-      // The headline has the anomaly, so its line is the first to go.
-      return Story(of: anomaly, chain, graph: nil).lines.prefix(limit).map(\.text)
+  /// At most `limit` events, those that matter most. A node that acts twice in a row is named once.
+  static func outline(of anomaly: AnomalyReport, in trace: [TraceEvent], blamed blame: Blame?, limit: Int) -> [String] {
+    let chain = CausalChain(to: anomaly, in: trace, as: (limit, { blame?.isShown(by: $0) ?? false }))
+    // The headline has the anomaly, so its line is the first to go.
+    let lines = Story(of: anomaly, chain, graph: nil).lines.prefix(limit).map(\.text)
+    let actors = Set(trace.map { shortName($0.node) + " " })
+    return zip([""] + lines, lines).map { previous, line in
+      let actor = line.prefix { $0 != " " } + " "
+      return actors.contains(String(actor)) && previous.hasPrefix(actor) ? String(line.dropFirst(actor.count)) : line
     }
-    let four = lines(4)
-    return four.joined().count <= length ? four : lines(3)
   }
 
   package init(of anomaly: AnomalyReport, _ chain: CausalChain, graph: Graph?) {

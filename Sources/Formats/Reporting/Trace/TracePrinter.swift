@@ -64,6 +64,8 @@ public enum TracePrinter: Sendable {
       case .number(let value): number = value
       case .duration(let duration): detail = duration.written
       case .failure(.conflict) where event.isRowInNode: detail = "the guard refused it"
+      case .failure(.terminal) where event.rollsBack && printer == .current:
+        detail = "a terminal error, which rolls back the tx"
       case .failure(let reason): detail = Self.text(of: reason, printer)
       case .repeated(let count, let isForgotten):
         detail = ": \(Self.ordinal(count)) time" + (isForgotten ? " (key forgotten)" : "")

@@ -1,3 +1,4 @@
+import Checking
 import Explaining
 import LabGraph
 import Primitives
@@ -49,7 +50,7 @@ extension AppState {
   /// The problem of the check that the story shows.
   public var problemOfStory: Problem? {
     if let selected = problems.selected { return selected.problem }
-    let all = problems.rows.filter { $0.position != nil }.compactMap(\.problem)
+    let all = problems.rows.filter { $0.position != nil }.compactMap(\.entry).flatMap(\.problems)
     let failure = explainedAnomaly?.failure
     let scenario = selectedScenario?.name
     return all.first { failure != nil && $0.witness?.violation.failure == failure }

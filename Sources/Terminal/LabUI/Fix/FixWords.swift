@@ -12,10 +12,10 @@ extension Advice {
   /// The longest first.
   func descriptions(of edit: DesignEdit) -> [String] {
     let name = fixName + (edit.patch.hunks.first.map { ", line \($0.line)" } ?? "")
-    let withEdits = [changes()] + notes.priceSentences + notes.assumptionSentences
+    let withEdits = [changes()] + notes.priceSentences + [notes.mark.capitalizedFirst]
     // With little room, a price matters more than the edit, which the next screen shows.
     let priced = notes.priceSentences.isEmpty ? [] : [[names] + notes.sentences, [names] + notes.priceSentences]
-    let forms = ([[help], withEdits] + priced).map { $0.joined(separator: ". ") + "." }
+    let forms = ([[help], withEdits] + priced).map { $0.asProse.withFullStop }
     return (forms + ["\(names) (\(edit.brief))", names]).map { "\(name): \($0)".filter { $0 != "`" } }
   }
 

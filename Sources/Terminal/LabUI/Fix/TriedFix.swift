@@ -100,9 +100,9 @@ struct ShownFix: Sendable {
 
 extension RemedyNotes {
   var lines: [StyledLine] { sentences.map(Self.line) }
-  var linesWithoutPractice: [StyledLine] { (priceSentences + assumptionSentences).map(Self.line) }
+  var linesWithoutPractice: [StyledLine] { (priceSentences + [mark.capitalizedFirst]).map(Self.line) }
 
   private static func line(_ sentence: String) -> StyledLine {
-    StyledLine(sentence.filter { $0 != "`" } + ".", Style(.warning))
+    StyledLine(sentence.filter { $0 != "`" }.withFullStop, Style(.warning))
   }
 }

@@ -62,7 +62,7 @@ extension AppState {
       return [.heading(isWhole ? "Holds under every single fault with:" : "Passes its check with:")] + fixes
     }
     let left = "\(plan.remaining.count) left of \(counted(plan.problems.count, "problem"))"
-    let names = enumerated(plan.remaining.map(Self.name), limit: 3)
+    let names = enumerated(plan.remaining.map(name(of:)), limit: 3)
     return [.heading("Best \(isCut ? "so far" : "found"), \(left)\(partial.isChecked ? "" : ", not fully checked"):")]
       + fixes + (names.isEmpty ? [] : [.heading("Still open: \(names)", Style(.warning))])
   }
@@ -75,8 +75,10 @@ extension AppState {
     return item
   }
 
-  private static func name(of defect: Defect) -> String {
-    let anomaly = AnomalyCode(rawValue: defect.code).map { FailureID($0, defect.subject).plainWords }
+  private func name(of defect: Defect) -> String {
+    // A defect has its subject only as text, and the check knows its parts.
+    let bare = AnomalyCode(rawValue: defect.code).map { FailureID($0, defect.subject) }
+    let anomaly = (problems.violations.first { $0.failure == bare }?.steadyDamage ?? bare?.damage)?.unquoted
     let name = anomaly ?? (defect.code.isEmpty ? defect.subject : "\(defect.code) at \(defect.subject)")
     switch defect.source {
     case .scenario(let scenario): return "\(name) in \(scenario)"

@@ -52,6 +52,14 @@ extension AppState {
 
   public var explanation: Explanation? { panes.story.why?.explanation }
 
+  /// The headline of the selected entry, while the story is that of its run.
+  var storyHeadline: String? {
+    guard problems.selected != nil, !panes.runs.isPending, let problem = panes.runs.opened, problem.blame != nil,
+      explainedAnomaly?.failure == problem.violation?.failure
+    else { return nil }
+    return problem.plainWords
+  }
+
   public var missingStory: StoryWork? {
     if let why = panes.story.why {
       guard case .violation = why.explanation.question, !why.isAdvised, !isInChallenge else { return nil }
@@ -128,6 +136,7 @@ extension AppState {
       return (busy.isEmpty ? [] : [.letGo]) + [.show(LabPoint(branch: branch, step: step))]
     case .problem(let position):
       problems.select(row: position)
+      panes.runs.opened = problems.selected?.problem
       if let command = problems.selected?.command { return [command] }
       // The map must not go on showing the failure of another row.
       panes.story = StoryState()

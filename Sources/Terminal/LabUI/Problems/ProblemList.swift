@@ -1,4 +1,6 @@
+package import Checking
 import LabEngine
+import Primitives
 import ProgressGraph
 import Remedies
 import Reporting
@@ -39,7 +41,7 @@ public struct ProblemList: Sendable {
   var selected: ProblemRow? { cursor.flatMap { rows.dropFirst($0).first } }
 
   /// The one that an edit is for: the selected one, or else the first.
-  var next: Problem? { rows.filter { $0.position != nil }.compactMap(\.problem).chosen(at: selected?.position) }
+  var next: ReportEntry? { rows.compactMap(\.entry).chosen(at: selected?.position) }
 
   /// The row to open on. An error that fails the check comes before a known one, and one with a run tells most.
   var worst: Int? {
@@ -52,19 +54,18 @@ public struct ProblemList: Sendable {
   mutating func show(_ found: [ViolationReport]) {
     var report = GraphReport(file: "", name: "")
     report.search = SearchReport(faults: 1, runs: 0, states: 0, isComplete: false, violations: found)
-    replace(rows: report.labProblems.enumerated().map { ProblemRow($1, position: $0) }, of: report)
+    replace(rows: Self.rows(of: report.labEntries), of: report)
   }
 
   mutating func show(_ report: GraphReport) {
-    let now = ProblemTally(report, faults: report.search?.faults ?? 1)
+    let entries = report.labEntries
+    let now = ProblemTally(report, entries: entries, faults: report.search?.faults ?? 1)
     let former = former.flatMap { $0.faults == now.faults ? $0 : nil }
-    let (proven, gaps) = (report.labProblems, Self.gaps(in: report))
-    var all = proven.enumerated().map { ProblemRow($1, position: $0) }
-    all += report.labWarnings.map { ProblemRow($0, position: nil) }
-    let hasError = proven.contains { $0.severity == .error }
+    let (proven, gaps) = (entries.filter(\.lead.isProven), Self.gaps(in: report))
+    var all = Self.rows(of: entries)
+    let hasError = proven.contains { $0.lead.severity == .error }
     if !hasError { all += OpenQuestion.all(in: report).map(ProblemRow.init) }
-    let added = former.map(now.additions) ?? []
-    for position in all.indices where added.contains(all[position].label) {
+    for position in all.indices where former.map({ now.adds(all[position], since: $0) }) == true {
       all[position].label = "new: " + all[position].label
     }
     all = (former.map { endings(from: $0, to: now) } ?? []) + all
@@ -91,8 +92,19 @@ public struct ProblemList: Sendable {
 
   /// Moves the cursor to a problem that this anomaly shows, unless it is on one.
   mutating func select(_ failure: FailureID) {
-    let matches = rows.indices.filter { rows[$0].problem?.witness?.violation.failure == failure }
-    cursor = matches.first { $0 == cursor } ?? matches.first ?? cursor
+    let matches = rows.indices.filter { rows[$0].entry?.problems.contains { $0.shows(failure) } == true }
+    cursor =
+      matches.first { $0 == cursor } ?? matches.first { rows[$0].problem?.shows(failure) == true } ?? matches.first
+      ?? cursor
+  }
+
+  private static func rows(of entries: [ReportEntry]) -> [ProblemRow] {
+    var proven = 0
+    return entries.map { entry in
+      guard entry.lead.isProven else { return ProblemRow(entry, position: nil) }
+      proven += 1
+      return ProblemRow(entry, position: proven - 1)
+    }
   }
 
   private mutating func replace(rows new: [ProblemRow], of report: GraphReport) {
@@ -104,7 +116,7 @@ public struct ProblemList: Sendable {
   }
 
   private func endings(from former: ProblemTally, to now: ProblemTally) -> [ProblemRow] {
-    former.names(missingIn: now).map { name in
+    former.names(missingIn: now).map(\.headline).map { name in
       hasLostNames || now.demandsLess(than: former)
         ? ProblemRow(
           .note("It is no longer reported, but the design has lost a part, or its check demands less."), .open,
@@ -135,16 +147,21 @@ extension ScenarioReport {
 }
 
 extension GraphReport {
-  /// The warnings that `check` prints, and that `labProblems` lacks.
-  var labWarnings: [Problem] {
-    problems.filter { $0.isOpen && $0.severity == .warning && !$0.isFolded && $0.witness?.violation.isEvidence != true }
+  /// What the lab lists: the errors and warnings of the report in its order, and the failures that the file declares.
+  package var labEntries: [ReportEntry] {
+    problems.entries.filter { $0.lead.isProven || $0.lead.isOpen && $0.lead.severity == .warning }
   }
 }
 
-extension [Problem] {
-  /// The problem at the cursor of the list, or else the first error that fails the check, or else the first error.
-  public func chosen(at cursor: Int?) -> Problem? {
-    let errors = filter { $0.severity == .error }
-    return cursor.flatMap { dropFirst($0).first } ?? errors.first(where: \.isOpen) ?? errors.first
+extension Problem {
+  func shows(_ failure: FailureID) -> Bool { witness?.violation.failure == failure }
+}
+
+extension [ReportEntry] {
+  /// The proven one at this position, or else the first error that fails the check, or else the first error.
+  package func chosen(at position: Int?) -> ReportEntry? {
+    let errors = filter { $0.lead.isProven && $0.lead.severity == .error }
+    return position.flatMap { filter(\.lead.isProven).dropFirst($0).first } ?? errors.first(where: \.lead.isOpen)
+      ?? errors.first
   }
 }

@@ -1,3 +1,4 @@
+import Checking
 import LabGraph
 import Primitives
 import ProgressGraph
@@ -8,13 +9,13 @@ import Screen
 import Stepping
 import Text
 
-/// One finding of the check, in the list of runs.
+/// One entry or remark of the check, in the list of runs.
 struct ProblemRow: Sendable {
   indirect enum Subject: Sendable {
     /// The check has found no error.
     case verdict
-    /// With its position among the lab's problems; nil for a warning that no run proves.
-    case problem(Problem, position: Int?)
+    /// With its position among the proven entries; nil for a warning that no run proves.
+    case entry(ReportEntry, position: Int?)
     case question(OpenQuestion)
     /// A gap in the check, or a problem that is gone, with what there is to say of it.
     case note(String)
@@ -30,19 +31,21 @@ struct ProblemRow: Sendable {
     self.label = label
   }
 
-  init(_ problem: Problem, position: Int?) {
+  init(_ entry: ReportEntry, position: Int?) {
     self.init(
-      .problem(problem, position: position), problem.severity == .error ? .violated : .observed, problem.plainWords)
+      .entry(entry, position: position), entry.lead.severity == .error ? .violated : .observed, entry.plainWords)
   }
 
   init(_ question: OpenQuestion) {
-    let label =
-      question.isRepeatedCall ? "\(clipped(question.failure.subject)) is called twice" : question.failure.plainWords
+    let failure = question.failure
+    let label = question.isRepeatedCall ? "\(clipped(failure.subject)) is called twice" : failure.damage.unquoted
     self.init(.question(question), .open, label)
   }
 
-  var problem: Problem? { if case .problem(let problem, _) = subject { problem } else { nil } }
-  var position: Int? { if case .problem(_, let position) = subject { position } else { nil } }
+  var entry: ReportEntry? { if case .entry(let entry, _) = subject { entry } else { nil } }
+  /// The one whose run the row opens.
+  var problem: Problem? { entry?.problems[0] }
+  var position: Int? { if case .entry(_, let position) = subject { position } else { nil } }
   var question: OpenQuestion? { if case .question(let question) = subject { question } else { nil } }
 
   /// What opens its run; nil if it has none.
@@ -60,8 +63,9 @@ struct ProblemRow: Sendable {
   var detail: String? {
     switch subject {
     case .verdict: nil
-    case .problem(let problem, _):
-      (problem.suppression == .declared ? "known; " : "") + (problem.runWords ?? problem.message)
+    case .entry(let entry, _):
+      (entry.lead.suppression == .declared ? "known; " : "") + (entry.lead.runWords ?? entry.lead.message)
+        + entry.otherDamages.map { "; also: " + $0.unquoted }.joined()
     case .question: "no expectation forbids this"
     case .note(let text): text
     }

@@ -1,3 +1,4 @@
+import Checking
 import LabEngine
 import LabGraph
 import Primitives
@@ -22,6 +23,8 @@ struct StoryPane {
   }
 
   private(set) var title = "Story"
+  /// What the border has no room for of a headline. It stands above the lines.
+  private var subtitle = ""
   private(set) var lines: [Line] = []
   private(set) var cursor: Int?
   /// What Enter does.
@@ -37,7 +40,7 @@ struct StoryPane {
       title = "The file has errors; the map shows its last good version"
       for error in lab.fileErrors { add(error) }
     } else if lab.isPickingRun, let item = lab.card?.selected {
-      title = String(item.label.drop { $0 == " " })
+      head(with: String(item.label.drop { $0 == " " }))
       add(item.detail.capitalizedFirst)
       cursor = nil
       return
@@ -45,6 +48,7 @@ struct StoryPane {
       tell(fix)
     } else if let why = lab.panes.story.why {
       tell(why.story)
+      if let headline = lab.storyHeadline { head(with: headline) }
       addFix(of: why)
     } else if let row = lab.describedRow {
       describe(row)
@@ -55,6 +59,24 @@ struct StoryPane {
     }
     if lab.openQuestion != nil { askQuestion() }
     cursor = cursor.flatMap { lines.indices.contains($0) ? $0 : nil }
+  }
+
+  /// A headline that is too long breaks before its condition, or else at a word. Without a border, the title stays.
+  private mutating func head(with headline: String) {
+    let layout = LabLayout(lab)
+    guard layout.hasBorders, let room = layout.inside(.story).map({ $0.width - 2 }) else {
+      subtitle = headline
+      return
+    }
+    let fitting = StyledLine(headline).wrapped(to: room, indent: 0, glyphs: lab.glyphs)
+    guard fitting.count > 1 else {
+      title = headline
+      return
+    }
+    let words = headline.split(separator: " ")
+    let whole = max(1, fitting[0].text.split(separator: " ").count)
+    let count = words.prefix(whole + 1).lastIndex(of: "if") ?? whole
+    (title, subtitle) = (words.prefix(count).joined(separator: " "), words.dropFirst(count).joined(separator: " "))
   }
 
   // MARK: A run
@@ -113,8 +135,11 @@ struct StoryPane {
     case .verdict: if let summary = lab.problems.summary { add(summary) }
     case .note(let text): add(text)
     case .question: break
-    case .problem(let problem, let position):
-      add(problem)
+    case .entry(let entry, let position):
+      // The label can be the whole message, which follows anyway.
+      let problem = entry.problems[0]
+      if entry.kind != nil { title = problem.plainWords }
+      for problem in entry.problems { add(problem) }
       offer = position == nil ? nil : ("find a fix", .command(.findFix))
       if problem.harmfulDefault?.run != nil { offer = ("show its run", .command(.runDefault)) }
     }
@@ -162,12 +187,14 @@ struct StoryPane {
   // MARK: Drawing
 
   /// The wrapped rows, each with its line, the area that they scroll in, and the rows below that.
-  private func page(in area: Rect) -> (list: ScrolledList, owners: [Int], area: Rect, ending: [StyledLine]) {
+  private func page(in area: Rect) -> (list: ScrolledList, owners: [Int?], area: Rect, ending: [StyledLine]) {
     func rows(of line: StyledLine, indent: Int = 3) -> [StyledLine] {
       line.wrapped(to: area.width - 2, indent: indent, glyphs: lab.glyphs)
     }
-    let all = lines.enumerated().flatMap { position, line in
-      rows(of: line.text, indent: line.indent).map { (position, $0) }
+    let above = subtitle.isEmpty ? [] : rows(of: StyledLine(subtitle, Style(.title, bold: true)), indent: 0)
+    var all: [(Int?, StyledLine)] = above.map { (nil, $0) }
+    for (position, line) in lines.enumerated() {
+      all += rows(of: line.text, indent: line.indent).map { (position, $0) }
     }
     let forms = endings.map { $0.flatMap { rows(of: $0) } }
     var ending = forms.first { all.count + $0.count <= area.height } ?? forms.last ?? []
@@ -178,14 +205,14 @@ struct StoryPane {
       ending[ending.count - 1].pieces += rest.pieces
     }
     let owners = all.map(\.0)
-    var list = ScrolledList(all.map(\.1), cursor: cursor.flatMap(owners.firstIndex))
+    var list = ScrolledList(all.map(\.1), cursor: cursor.flatMap { owners.firstIndex(of: $0) })
     list.showsCursor = lab.focus.isAboutProblems
     return (list, owners, area.cut(left: 1).1.cut(top: min(all.count, area.height - ending.count)).0, ending)
   }
 
   func line(at point: Point, in area: Rect) -> Int? {
     let page = page(in: area)
-    return page.list.line(at: point, in: page.area).map { page.owners[$0] }
+    return page.list.line(at: point, in: page.area).flatMap { page.owners[$0] }
   }
 
   func draw(into grid: inout Grid, in outer: Rect) {

@@ -102,11 +102,9 @@ extension AppState {
   }
 
   func isRun(_ branch: Int, ofScenario position: Int?) -> Bool {
-    guard graph.logAlone == nil, case let plan?? = history.plans.dropFirst(branch).first, plan.choices.isEmpty else {
-      return false
-    }
-    let scenario = position.map { graph.scenarios[$0] }
-    return plan.faults == scenario?.faults ?? [] && plan.load == scenario?.load ?? graph.usualLoad
+    guard graph.logAlone == nil, case let plan?? = history.plans.dropFirst(branch).first else { return false }
+    if let position { return plan.isRun(of: graph.scenarios[position]) }
+    return plan.choices.isEmpty && plan.faults.isEmpty && plan.load == graph.usualLoad
   }
 
   private func scenario(ofRun branch: Int) -> RunID? {

@@ -39,7 +39,7 @@ struct PairWords {
     return line
   }
 
-  /// `1 done, 1 doubled; web is told ok after 24ms; charge twice`.
+  /// `1 done, 1 doubled; web is told ok after 24ms; charge happens twice`.
   var ending: StyledLine {
     var line = counts(at: .max, isBrief: true)
     if tally.totals.started == 1, let request = tally.reports.first, let caller = request.caller {
@@ -59,7 +59,7 @@ struct PairWords {
       let isOften = anomaly.code == .dup && anomaly.applications > 2
       line.append("; ")
       line.append(
-        isOften ? "\(subject) \(anomaly.applications) times" : anomaly.code.headline(of: subject),
+        isOften ? "\(subject) \(anomaly.applications) times" : FailureID(anomaly.code, subject).damage.unquoted,
         Style(anomaly.isViolation ? .bad : .warning, bold: true))
       if isTolerated(anomaly) { line.append(" (tolerated)", Style(.muted)) }
     }

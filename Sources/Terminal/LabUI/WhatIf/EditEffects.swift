@@ -1,9 +1,6 @@
 import CouplingAnalysis
 import Primitives
 import ProgressGraph
-import Remedies
-import Reporting
-import Results
 
 /// The coupling of one node before and after edits.
 struct CouplingChange: Sendable {
@@ -26,55 +23,5 @@ struct CouplingChange: Sendable {
     node = old.nodes[pair.old].name
     needed = (was.coupling.sizes[pair.old], now.coupling.sizes[pair.new])
     availability = (was.availability.shares[pair.old], now.availability.shares[pair.new])
-  }
-}
-
-/// The problems that one check found, by names that can be compared between designs.
-struct ProblemTally: Sendable {
-  let names: [String]
-  /// False if a limit cut the check short, so that there may be more.
-  let isComplete: Bool
-  /// The word that `check` ends with, such as PASS.
-  let verdict: VerdictWord
-
-  /// How many faults at a time the check tried.
-  let faults: Int
-
-  /// The errors that `check` reports.
-  let errorCount: Int
-  /// With the open questions.
-  private let warnings: [String]
-  /// The expectations that were put to the test, and how many anomalies and findings the file accepts.
-  private let tested: [String]
-  private let accepted: Int
-
-  init(_ report: GraphReport, faults: Int) {
-    warnings = report.labWarnings.map(\.plainWords) + OpenQuestion.all(in: report).map { ProblemRow($0).label }
-    tested = report.expectations.filter { $0.notJudged == nil }.map(\.name)
-    accepted = report.problems.count(where: \.isWaived) + (report.search?.incidents ?? []).count { $0.because != nil }
-    self.faults = faults
-    errorCount = report.labProblems.count { $0.severity == .error }
-    var names = report.labProblems.filter { $0.severity == .error && $0.scenario?.isComplete != false }.map(
-      \.plainWords)
-    // An edit that only keeps an expectation from being tested has fixed nothing.
-    if !report.isOpen { names += report.expectations.filter { $0.notJudged != nil }.map { "not tested: \($0.name)" } }
-    self.names = names
-    isComplete = !report.isOpen && report.search != nil
-    verdict = report.verdictWord
-  }
-
-  var count: String { isComplete ? String(names.count) : names.isEmpty ? "unknown" : "\(names.count)+" }
-
-  func demandsLess(than former: ProblemTally) -> Bool {
-    accepted > former.accepted || !former.tested.allSatisfy(tested.contains)
-  }
-
-  func additions(since former: ProblemTally) -> [String] {
-    names(missingIn: former) + warnings.filter { !former.warnings.contains($0) }
-  }
-
-  /// The problems that the other check is known not to have. An incomplete check rules nothing out.
-  func names(missingIn other: ProblemTally) -> [String] {
-    other.isComplete ? names.filter { !other.names.contains($0) }.withoutRepeats : []
   }
 }

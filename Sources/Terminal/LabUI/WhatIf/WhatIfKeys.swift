@@ -1,3 +1,4 @@
+import Checking
 import LabEngine
 import LabGraph
 import Primitives
@@ -65,12 +66,12 @@ extension AppState {
       return []
     }
     if key == .character("x") || key == .character("i") {
-      guard let problem = problems.next, problems.status == .finished else {
+      guard let entry = problems.next, problems.status == .finished else {
         notice = problems.status == .finished ? "there is no problem" : "the check has not finished"
         return []
       }
       guard key == .character("i") else { return [.fixProblem(problems.selected?.position)] }
-      show(draft.accepting([problem]), orElse: "this problem cannot be accepted as a risk")
+      show(draft.accepting(entry.problems), orElse: "this problem cannot be accepted as a risk")
     } else if key == .escape, busy.isEmpty {
       if showsEditPanel { toggleWhatIf() } else { focus = .graph }
     } else if key == .character("u"), whatIf.hasEdits {

@@ -79,11 +79,11 @@ struct WhatIfPanel {
   }
 
   private var next: StyledLine? {
-    guard state.problems.status == .finished, let problem = state.problems.next else { return nil }
+    guard state.problems.status == .finished, let entry = state.problems.next else { return nil }
     var line = StyledLine()
     append("x", "fix", to: &line)
     append("i", "accept the risk:", to: &line)
-    line.append(problem.plainWords, Style(.bad))
+    line.append(entry.plainWords, Style(.bad))
     return line
   }
 
@@ -99,8 +99,8 @@ struct WhatIfPanel {
   private var problemChanges: StyledLine {
     var line = StyledLine()
     guard hasEdits, let was, let now = stage.problems else { return line }
-    for name in now.names(missingIn: was) { line.append("+ \(name)  ", Style(.bad, bold: true)) }
-    for name in was.names(missingIn: now) { line.append("- \(name)  ", Style(.good)) }
+    for name in now.names(missingIn: was) { line.append("+ \(name.brief)  ", Style(.bad, bold: true)) }
+    for name in was.names(missingIn: now) { line.append("- \(name.brief)  ", Style(.good)) }
     return line
   }
 

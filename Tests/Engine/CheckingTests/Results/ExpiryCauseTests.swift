@@ -58,7 +58,7 @@ import Testing
   @Test func `a report with many entries names the window`() throws {
     let design = try #require(TextFile.read(Repository.path("Graphs/order-validation/as-found.yaml")))
     let report = try ResultDesign(design.replacing(/(?s)\nscenarios:.*/, with: "")).check()
-    #expect(text(of: report).contains("the 5m window of `order` had closed"))
+    #expect(text(of: report).replacing(/\s+/, with: " ").contains("the 5m window of `order` had closed"))
   }
 
   @Test func `another failure of the same run is not blamed on the window`() throws {

@@ -35,7 +35,7 @@ import Testing
 
   private static let options = {
     var options = CheckOptions(run: ResultDesign.options)
-    options.notesWays = true
+    options.offersTolerances = true
     options.isTraced = false
     return options
   }()
@@ -102,7 +102,7 @@ import Testing
     #expect(report.search?.violations[0].offer == nil)
   }
 
-  /// A delay of 5 s and a hold also let the second webhook overtake the first. Only a search under `under` tries that.
+  /// A delay of 5 s and a hold also let the second webhook overtake the first. No run of the search has both.
   @Test func `a tolerance that leaves its failure is not offered`() throws {
     let report = try Self.offering(
       """
@@ -119,7 +119,14 @@ import Testing
       expect: {implies: [{if: receipt, then: {payment: paid}}]}
       """)
     try #require(report.search?.violations.first?.needsRareFault == true)
-    withKnownIssue("no known run has that hold") { #expect(report.search?.violations.compactMap(\.offer) == []) }
+    #expect(report.search?.violations.compactMap(\.offer) == [])
+  }
+
+  @Test func `a check that offers nothing keeps no ways`() throws {
+    var options = Self.options
+    (options.offersTolerances, options.isFinal) = (false, true)
+    let violations = try #require(Lab.check(try ResultDesign(Self.jobs).loaded, options).search?.violations)
+    #expect(violations.map(\.ways) == [[]])
   }
 
   @Test func `an offer also accepts what is reported with its failure`() throws {

@@ -1,5 +1,6 @@
 import Checking
 import DesignRules
+import LabEngine
 import ProgressGraph
 import Results
 import Testing
@@ -40,12 +41,52 @@ import Testing
   }
 
   @Test func `it also accepts the dual write, unless another effect can be missing`() throws {
-    func report(_ steps: String) throws -> GraphReport {
-      try ResultDesign(Self.text(Self.shop(steps, Self.group), ["LOST mail"])).check(rules: RuleOptions())
+    func report(_ steps: String, hasIdleHandler: Bool = false) throws -> GraphReport {
+      let text = Self.text(Self.shop(steps, Self.group), ["LOST mail"])
+      return try ResultDesign(hasIdleHandler ? text : text.replacing(", other: [{compute: idle}]", with: ""))
+        .check(rules: RuleOptions())
     }
     #expect(try report("{send: mails}").verdict(failOn: .error) == .pass)
+    // No run has tested all of the node.
+    #expect(try report("{send: mails}", hasIdleHandler: true).verdict(failOn: .error) == .fail)
     let findings = try report("{send: mails}, {effect: parcel, key: id}").findings
     #expect(findings.filter { $0.code == "HW201" }.map(\.because) == [nil])
+  }
+
+  private static func store(_ steps: String, rest: String = "") throws -> ResultDesign {
+    try ResultDesign(
+      """
+      channels: {mails: {kind: queue, dlq: true, redrive: ops}}
+      nodes:
+        web: {kind: client, do: [{call: shop}]}
+        shop: {do: [{choose: {ok: [], out: [{fail: no stock}]}}, \(steps), {send: mails}]}
+        \(steps.contains("db") ? "db: {do: [{write: order, key: id}]}" : "")
+        mailer: {trigger: mails, do: [{effect: mail, key: id}]}
+      expect: {all_or_none: [[order, mail]], tolerate: [{anomaly: LOST, of: mail, because: rare}]}
+      \(rest)
+      """)
+  }
+
+  private static func sagaReasons(in report: GraphReport) -> [String?] {
+    report.findings.filter { $0.code == "HW403" }.map(\.because)
+  }
+
+  @Test(arguments: ["{write: order, key: id}", "{call: db}"])
+  func `the runs accept a finding, wherever its first effect is`(steps: String) throws {
+    let report = try Self.store(steps).check(rules: RuleOptions())
+    #expect(report.verdict(failOn: .error) == .pass && Self.sagaReasons(in: report) == ["rare"])
+  }
+
+  @Test func `a finding stays unless its runs were all made`() throws {
+    let design = try Self.store("{call: db}")
+    let stopped = Lab.check(design.loaded, CheckOptions(run: ResultDesign.options, rules: RuleOptions())) {
+      $0.tried < 100 ? .goOn : .stop
+    }
+    let reports = [
+      Lab.lint(design.loaded, RuleOptions()), design.check(faults: 0, rules: RuleOptions()), stopped,
+      try Self.store("{call: db}", rest: "max_outage: 10s").check(rules: RuleOptions()),
+    ]
+    #expect(reports.map(Self.sagaReasons) == [[nil], [nil], [nil], [nil]])
   }
 
   @Test(arguments: ["once: [order]", "once: [order], all_or_none: [[order, mail, parcel]]"])

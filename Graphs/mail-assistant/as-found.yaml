@@ -94,12 +94,14 @@ scenarios:
   send-times-out:
     summary: Nothing retries the graph node, so the approved answer is never sent.
     faults: [{drop: assistant -> mailbox}]
+    choose: [handle, draft, draft_ok]
     result: partial
     effects: {answer: 0}
     outcome: [SAGA, STATE, STUCK]
   agent-crashes:
     summary: The resumed node stores its example again, under a new id.
     faults: [{crash: assistant, during: example}]
+    choose: [handle, draft, draft_ok]
     result: done
     effects: {example: 2}
     outcome: [DUP]

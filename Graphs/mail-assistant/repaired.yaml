@@ -91,16 +91,19 @@ scenarios:
   calm: {result: done, outcome: []}
   poller-crashes:
     faults: [{crash: poller, before: assistant}]
+    choose: [handle, draft, draft_ok]
     result: done
     effects: {answer: 1}
     outcome: []
   send-times-out:
     faults: [{drop: assistant -> mailbox}]
+    choose: [handle, draft, draft_ok]
     result: done
     effects: {answer: 1}
     outcome: []
   agent-crashes:
     faults: [{crash: assistant, during: example}]
+    choose: [handle, draft, draft_ok]
     result: done
     effects: {example: 1}
     outcome: []
@@ -110,5 +113,6 @@ scenarios:
     outcome: []
   feedback-on-several-mails:
     load: {count: 10, every: 1ms, same: [owner_id]}
+    choose: [handle, draft, draft_ok]
     result: done
     outcome: []

@@ -89,23 +89,27 @@ scenarios:
   crash-before-the-event:
     summary: The order is confirmed, and nothing ever asks for its payment.
     faults: [{crash: ordering, before: in_stock/confirmed}]
+    choose: [keep]
     result: partial
     effects: {charge: 0}
     outcome: [LOST, STUCK]
   event-is-lost:
     summary: The buyer is charged, and the order never becomes paid.
     faults: [{drop: payment -> charged}]
+    choose: [keep, accept]
     result: partial
     outcome: [LOST, PARTIAL, STATE, STUCK]
   payment-crashes:
     summary: The event is delivered again, and the buyer is charged twice.
     faults: [{crash: payment, after: charge}]
+    choose: [keep, accept]
     result: done
     effects: {charge: 2}
     outcome: [DUP]
   two-buyers-one-item:
     summary: Both orders find the item in stock, and both are charged.
     load: {count: 2, every: 1ms, same: [product_id]}
+    choose: [keep, accept]
     result: {done: 1, partial: 1}
     effects: {charge: 2}
     outcome: [LOST, STATE]
@@ -113,6 +117,7 @@ scenarios:
     summary: A buyer cancels. The order is paid between the read and the write, and ends cancelled and charged.
     load: {count: 20, every: 1ms}
     faults: [{hold: ordering, before: cancel/order-2, until: charged/order-2, times: 20}]
+    choose: [regret, keep, accept]
     result: {done: 19, partial: 1}
     outcome: [STALE, STATE]
 

@@ -95,20 +95,24 @@ scenarios:
   calm: {result: done, outcome: []}
   crash-before-the-event:
     faults: [{crash: ordering, before: in_stock/confirmed}]
+    choose: [keep, accept]
     result: done
     effects: {charge: 1}
     outcome: []
   event-is-lost:
     faults: [{drop: payment -> charged}]
+    choose: [keep, accept]
     result: done
     outcome: []
   payment-crashes:
     faults: [{crash: payment, after: charge}]
+    choose: [keep, accept]
     result: done
     effects: {charge: 1}
     outcome: []
   two-buyers-one-item:
     load: {count: 2, every: 1ms, same: [product_id]}
+    choose: [keep, accept]
     result: done
     effects: {charge: 1}
     outcome: []

@@ -77,33 +77,38 @@ expect:
   implies: [{if: {status: [cancelled, timed_out]}, not: reserve}]
 
 scenarios:
-  calm: {result: done, outcome: []}
+  calm: {choose: [available], result: done, outcome: []}
   some-orders-are-cancelled:
     summary: An order that lacks an item ends, and keeps the rest reserved.
     load: 20
+    choose: [short, cancel, available]
     result: done
     outcome: [STATE]
   status-api-restarts:
     summary: A status update misses its deadline of five seconds, which fails the whole order.
     faults: [{crash: api, before: set_processing/status, restart: 10s}]
+    choose: [available]
     result: partial
     effects: {reserve: 1, booking: 0}
     outcome: [STUCK]
   card-provider-restarts:
     summary: The timeout counts as a decline, so a part is charged and never shipped.
     faults: [{crash: cards, after: charge, restart: 1m}]
+    choose: [available]
     result: partial
     effects: {charge: 1, booking: 0}
     outcome: [PARTIAL, SAGA]
   fraud-request-is-lost:
     summary: One attempt uses up the deadline, and a good card counts as declined.
     faults: [{drop: billing -> fraud}]
+    choose: [available]
     result: partial
     effects: {charge: 1}
     outcome: [LOST]
   charge-is-retried:
     summary: Each attempt adds the amount to the customer's total again.
     faults: [{down: cards, at: 0s, for: 5s}]
+    choose: [available]
     result: done
     outcome: [DUP]
 

@@ -83,28 +83,33 @@ expect:
     - {anomaly: DUP, of: inquiry, because: "mail takes no key, and a second inquiry is harmless"}
 
 scenarios:
-  calm: {result: done, outcome: []}
+  calm: {choose: [available], result: done, outcome: []}
   some-orders-are-cancelled:
     load: 20
+    choose: [short, cancel, available]
     result: {done: 19, undone: 1}
     outcome: []
   status-api-restarts:
     faults: [{crash: api, before: set_processing/status, restart: 10s}]
+    choose: [available]
     result: done
     effects: {booking: 2}
     outcome: []
   card-provider-restarts:
     faults: [{crash: cards, after: charge, restart: 1m}]
+    choose: [available]
     result: done
     effects: {charge: 2, booking: 2}
     outcome: []
   fraud-request-is-lost:
     faults: [{drop: billing -> fraud}]
+    choose: [available]
     result: done
     effects: {charge: 2}
     outcome: []
   charge-is-retried:
     faults: [{down: cards, at: 0s, for: 5s}]
+    choose: [available]
     result: done
     effects: {tally: 2}
     outcome: []

@@ -73,22 +73,26 @@ expect:
 scenarios:
   calm:
     summary: The order fails the fraud check, and its stock stays reserved.
+    choose: [over]
     result: done
     outcome: [STATE]
   inventory-crashes:
     summary: The stock is reserved twice. The repeated pass counts as the third, and validates a failed order.
     faults: [{crash: inventory, after: work}]
+    choose: [over]
     result: done
     effects: {reserved: 2}
     outcome: [DIVERGE, DUP, OOO, STATE]
   fraud-is-down-for-six-minutes:
     summary: Its result comes after the window has closed, so the order is never decided.
     faults: [{crash: fraud, before: work, restart: 6m}]
+    choose: [over]
     result: partial
     outcome: [STATE, STUCK]
   result-is-lost:
     summary: The producer does not wait for the broker, so nothing sends its result again.
     faults: [{drop: details -> checks}]
+    choose: [over]
     result: partial
     outcome: [LOST, STATE]
   order-always-fails:

@@ -30,6 +30,7 @@ scenarios:
   agent-dies-after-its-third-tool:
     summary: The second run plans again and decides otherwise. Two tools are used, and the model is paid twice over.
     faults: [{crash: agent, after: model.write}]
+    choose: [archive, expert]
     result: done
     effects: {plan_paid: 2, text_paid: 2, email: 1}
     outcome: [DIVERGE, DUP]
@@ -42,6 +43,7 @@ scenarios:
   the-email-server-refuses:
     summary: Three runs, three plans, no email. The question is dead-lettered, and all three runs are billed.
     faults: [{poison: agent/email}]
+    choose: [archive, expert, survey]
     result: parked
     effects: {plan_paid: 3, text_paid: 3, email: 0}
     outcome: [DIVERGE, DUP, PARKED, PARTIAL]

@@ -38,6 +38,7 @@ scenarios:
   the-answer-is-lost:
     summary: The helpdesk retries after the run has closed. A second run compensates the customer differently.
     faults: [{drop: agent -> helpdesk}]
+    choose: [excuse, replace]
     result: done
     effects: {email: 2}
     outcome: [DIVERGE, DUP]

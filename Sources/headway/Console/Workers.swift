@@ -9,6 +9,9 @@ struct Workers: Crew {
   /// How many processors the system has on line, as far as it says.
   static var processors: Int { max(1, min(64, sysconf(Int32(_SC_NPROCESSORS_ONLN)))) }
 
+  /// One for each processor. The lab's screen needs none of its own, since a thread that has slept runs first.
+  static var all: Workers { Workers(jobs: processors) }
+
   /// - Parameter body: called once for each position, on any thread.
   func map<Result: Sendable>(_ count: Int, _ body: @escaping @Sendable (Int) -> Result) -> [Result] {
     guard jobs > 1, count > 1 else {

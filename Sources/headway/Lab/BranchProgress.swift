@@ -18,6 +18,6 @@ extension BranchOptions {
   }
 }
 
-extension SideWork {
+extension Job {
   func following(_ words: String) -> BranchOptions { BranchOptions(words) { self.pace($0) } }
 }

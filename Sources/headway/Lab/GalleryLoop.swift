@@ -117,7 +117,7 @@ struct GalleryLoop {
     do throws(CommandFailure) {
       var ending = LabLoop.Ending.changed
       if case .lesson(let lesson, _, _) = entry.content {
-        ending = try LabLoop.run(LessonRoom(lesson, crew: SideWork.crew), on: screen)
+        ending = try LabLoop.run(LessonRoom(lesson, crew: Workers.all), on: screen)
         records = LearnFile()?.records() ?? []
         // The learner may have gone on to later lessons.
         for lesson in state.entries.indices where state.entries[lesson].shelf == .lessons { read(lesson) }

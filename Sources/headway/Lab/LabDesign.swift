@@ -23,7 +23,7 @@ struct LabDesign: Sendable {
   }
 
   /// - Parameter suspects: the faults to try first.
-  func check(faults: Int, suspects: [NamedFault] = [], _ work: SideWork) -> GraphReport {
+  func check(faults: Int, suspects: [NamedFault] = [], _ work: LabJob) -> GraphReport {
     var checking = CheckOptions(run: options, rules: RuleArguments.ofProject, faults: faults)
     // The lab runs a failure again when it is opened.
     checking.isTraced = false
@@ -32,7 +32,8 @@ struct LabDesign: Sendable {
     checking.depth = DepthOption.ofProject ?? .full
     checking.firstSites = Set(suspects.compactMap(\.site))
     var report = Lab.check(
-      loaded, checking, regressions: savedRuns, crew: SideWork.crew, onFindings: FindingsObserver { work.publish($0) },
+      loaded, checking, regressions: savedRuns, crew: Workers.all,
+      onFindings: FindingsObserver { work.publish(.found($0)) },
       earlyStop: DepthOption.ofProject == nil ? EarlyStop() : nil
     ) { status in
       work.pace("checking: \(status.words)")
@@ -41,23 +42,23 @@ struct LabDesign: Sendable {
     if !report.provenProblems.contains(where: { $0.severity == .error }) {
       report.measureLimits(of: loaded, options) { work.pace("checking: outage limits") }
     }
-    report.tryDefaultsAfterPass(of: loaded, checking, known: nil, crew: SideWork.crew) {
+    report.tryDefaultsAfterPass(of: loaded, checking, known: nil, crew: Workers.all) {
       work.pace("checking: the defaults of real clients")
     }
     return report
   }
 
-  func study(_ graph: Graph, _ work: SideWork) -> SideWork.Result {
+  func study(_ graph: Graph, _ work: LabJob) -> LabResult {
     let question = LoadQuestion(options)
     if let obstacle = question.obstacle(in: graph) { return .event(.failed(obstacle)) }
     return .studied(
       Lab.study(
-        loaded, question, crew: SideWork.crew, onResult: { work.publish($0) },
+        loaded, question, crew: Workers.all, onResult: { work.publish(.studied($0)) },
         progress: { work.pace($0.words(at: $1, of: $2)) }))
   }
 
   /// Saves the run that a session shows, in the fewest actions, where `headway check` replays it first.
-  func saveRegression(_ session: LabSession, _ work: SideWork) -> AppEvent {
+  func saveRegression(_ session: LabSession, _ work: LabJob) -> AppEvent {
     guard let path else { return .failed("this lab was opened without a graph file to save it beside") }
     guard let (run, violation) = session.regression(of: loaded, pace: { work.pace() }) else {
       return .failed("this run has no violation to save")

@@ -56,10 +56,10 @@ extension LabLoop {
     guard let draft = state.whatIf.draft else { return }
     begin("comparing a call, a queue and an event") { [design] work in
       do throws(DecisionCard.Failure) {
-        let card = try DecisionCard(for: connection, of: draft, design.fixRequest, crew: SideWork.crew) {
+        let card = try DecisionCard(for: connection, of: draft, design.fixRequest, crew: Workers.all) {
           work.pace("trying \($0.noun)")
         } onProgress: {
-          work.publish($0)
+          work.publish(.event(.decided($0)))
         }
         return .event(.decided(card))
       } catch {

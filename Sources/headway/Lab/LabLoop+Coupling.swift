@@ -6,20 +6,16 @@ import Stepping
 /// The outages and retries behind the Coupling, Safe and Outages views.
 extension LabLoop {
   func lookAfterCoupling() {
-    while let work = measuring ?? startMeasuring() {
+    while let graph = state.unmeasuredGraph {
       // A small design is measured before its estimate could flash up.
-      let result = work.result(within: measuring == nil ? 50 : 0)
-      measuring = result == nil ? work : nil
+      let result = jobs.poll(.coupling, "measuring outages", within: 50) { [design] job in
+        .event(.measured(CouplingStudy(measuring: graph, design.options) { _, _ in job.pace() }))
+      }
       guard case .event(let event)? = result else { return }
       handle(event)
     }
-  }
-
-  private func startMeasuring() -> SideWork? {
-    guard let graph = state.unmeasuredGraph else { return nil }
-    return SideWork("measuring outages") { [design] work in
-      .event(.measured(CouplingStudy(measuring: graph, design.options) { _, _ in work.pace() }))
-    }
+    // The user has left the view, and may come back to it.
+    if case .event(let event)? = jobs.takeResult(of: .coupling) { handle(event) }
   }
 
   func show(_ witness: Witness) {

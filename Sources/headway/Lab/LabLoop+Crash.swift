@@ -7,36 +7,30 @@ import Tracing
 
 /// The runs behind the crash line.
 extension LabLoop {
-  struct RunningPreview {
-    let node: NodeID
-    let point: LabPoint
-    let work: SideWork
-  }
-
   /// Most crashes are over within this many steps, which a frame can wait for.
   private static let stepsPerFrame = 2_000
 
   func lookAfterCrashPreview() {
-    let node = state.missingPreview
-    if let running = previewing, running.node == node, running.point == session.point {
-      guard case .event(let event)? = running.work.result() else { return }
-      previewing = nil
-      return handle(event)
+    guard let node = state.missingPreview else { return jobs.cancel(.crashPreview) }
+    let task = LabTask.crashPreview(node, session.point)
+    if jobs[.crashPreview]?.task != task {
+      jobs.cancel(.crashPreview)
+      if let quick = previewCrashInFrame(of: node) { return handle(.previewed(quick)) }
     }
-    previewing.take()?.work.letGo()
-    guard let node else { return }
+    let result = jobs.poll(task, "running the crash") { [session] job in
+      .event(
+        session.previewCrash(of: node) { job.pace() }.map(AppEvent.previewed)
+          ?? .failed("the crash was not run to its end"))
+    }
+    if case .event(let event)? = result { handle(event) }
+  }
+
+  private func previewCrashInFrame(of node: NodeID) -> CrashPreview? {
     var steps = 0
-    let quick = session.previewCrash(of: node) {
+    return session.previewCrash(of: node) {
       steps += Execution.stepsPerQuestion
       return steps > Self.stepsPerFrame ? .stop : .goOn
     }
-    if let quick { return handle(.previewed(quick)) }
-    let work = SideWork("running the crash") { [session] work in
-      .event(
-        session.previewCrash(of: node) { work.pace() }.map(AppEvent.previewed)
-          ?? .failed("the crash was not run to its end"))
-    }
-    previewing = RunningPreview(node: node, point: session.point, work: work)
   }
 
   /// Opens the run of the crash line, on the first failure that the crash adds.

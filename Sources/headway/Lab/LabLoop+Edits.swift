@@ -83,13 +83,11 @@ extension LabLoop {
   /// Gives the edit panel the checks of the edited and the unedited design.
   func lookAfterWhatIf() {
     if let checked { state.whatIf.record(checked.report, of: design.loaded, faults: checked.faults) }
-    guard let (original, faults) = state.whatIf.uncheckedOriginal else { return originalCheck.take()?.letGo() ?? () }
-    if case .checked(let report, let tried)? = originalCheck?.result() {
-      state.whatIf.record(report, of: original, faults: tried)
-      originalCheck = nil
-    } else if originalCheck == nil {
-      let unedited = LabDesign(loaded: original, options: design.options, path: design.path)
-      originalCheck = SideWork("checking") { .checked(unedited.check(faults: faults, $0), faults: faults) }
+    guard let (original, faults) = state.whatIf.uncheckedOriginal else { return jobs.cancel(.originalCheck) }
+    let unedited = LabDesign(loaded: original, options: design.options, path: design.path)
+    let result = jobs.poll(.originalCheck(faults: faults), "checking") {
+      .checked(unedited.check(faults: faults, $0), faults: faults)
     }
+    if case .checked(let report, _)? = result { state.whatIf.record(report, of: original, faults: faults) }
   }
 }

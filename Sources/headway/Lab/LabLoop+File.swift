@@ -47,9 +47,7 @@ extension LabLoop {
   func takeOver(from left: LabLoop) {
     state.takeOverWrites(of: left.state)
     lastFailures = left.lastFailures
-    if let check = left.fixCheck, let report = check.report, check.design.text == design.loaded.text {
-      checked = (1, report)
-    }
+    if let (text, report) = left.checkedFix, text == design.loaded.text { checked = (1, report) }
     guard let successor = left.successor, successor.followsSave else {
       // After a fix, or its undoing, the story goes on with the worst problem that is left.
       if left.state.previewedEdit != nil || left.state.focus.isAboutProblems { state.opening = .awaitingCheck }

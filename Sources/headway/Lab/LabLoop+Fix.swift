@@ -11,13 +11,6 @@ import Stepping
 
 /// The fix of a story: finds it, repeats the run with it, and checks the edited design.
 extension LabLoop {
-  struct FixCheck {
-    let design: LoadedGraph
-    /// Nil once it has a report.
-    var work: SideWork?
-    @Boxed var report: GraphReport? = nil
-  }
-
   func tryFix(_ edit: DesignEdit) {
     let advice = state.explanation.flatMap { $0.edit == edit ? $0.advice : nil }
     let remedy = remedies?.offers.first { DesignEdit($0) == edit }
@@ -52,30 +45,30 @@ extension LabLoop {
     }
   }
 
-  static func searchFix(for problem: Problem, in report: GraphReport, of design: LabDesign, _ work: SideWork)
+  static func searchFix(for problem: Problem, in report: GraphReport, of design: LabDesign, _ work: LabJob)
     -> ProblemFix?
   {
     FixSearch.fix(
-      for: problem, in: report.withoutDefaultTrials, of: design.loaded, design.fixRequest, crew: SideWork.crew,
+      for: problem, in: report.withoutDefaultTrials, of: design.loaded, design.fixRequest, crew: Workers.all,
       pace: pace("looking for a fix", work))
   }
 
   func lookAfterFixCheck() {
-    guard let edited = state.previewedEdit?.design else { return fixCheck.take()?.work?.letGo() ?? () }
-    if fixCheck?.design !== edited {
-      fixCheck?.work?.letGo()
+    let edited = state.previewedEdit?.design
+    if checkedFix?.text != edited?.text { checkedFix = nil }
+    guard let edited else { return jobs.cancel(.fixCheck) }
+    if checkedFix == nil {
       let fixed = LabDesign(loaded: edited, options: design.options, path: design.path)
-      let work = SideWork("checking") { [lastFailures] in
+      let result = jobs.poll(.fixCheck(text: edited.text), "checking") { [lastFailures] in
         .checked(fixed.check(faults: 1, suspects: lastFailures, $0), faults: 1)
       }
-      fixCheck = FixCheck(design: edited, work: work)
+      if case .checked(let report, _)? = result { checkedFix = (edited.text, report) }
     }
-    if case .checked(let report, _)? = fixCheck?.work?.result() { fixCheck = FixCheck(design: edited, report: report) }
-    if let report = fixCheck?.report, !state.isFixChecked { handle(.fixChecked(report)) }
+    if let report = checkedFix?.report, !state.isFixChecked { handle(.fixChecked(report)) }
   }
 }
 
-extension SideWork.Result {
+extension LabResult {
   fileprivate static func tried(_ fix: TriedFix?) -> Self {
     .event(fix.map(AppEvent.tried) ?? .failed("the edited design cannot be run"))
   }

@@ -71,23 +71,19 @@ extension LabLoop {
       state.switchView(to: .run)
       handle(.session(session.history, session.moment))
     }
-    if judging?.design !== design.loaded {
-      judging?.work?.letGo()
-      judging = (
-        design.loaded,
-        SideWork("judging") { [loaded = design.loaded] work in
-          .judged(ChallengeJudge(lesson)?.verdict(on: loaded, crew: SideWork.crew) { work.pace() })
-        }
-      )
+    if judgedDesign !== design.loaded {
+      judgedDesign = design.loaded
+      jobs.start(.challenge, "judging") { [loaded = design.loaded] job in
+        .judged(ChallengeJudge(lesson)?.verdict(on: loaded, crew: Workers.all) { job.pace() })
+      }
       room?.judgedAt = session.point
       take(verdict: nil)
-    } else if case .judged(let verdict)? = judging?.work?.result() {
-      judging?.work = nil
+    } else if case .judged(let verdict)? = jobs.takeResult(of: .challenge) {
       take(verdict: verdict)
     }
   }
 
-  func take(verdict: ChallengeVerdict?) {
+  private func take(verdict: ChallengeVerdict?) {
     room?.play.take(verdict)
     room?.keepPlace()
     if let room { handle(.lesson(room.play, .judged)) }
@@ -155,7 +151,8 @@ extension LabLoop {
     let before = room.practice.replacements
     room.adopt(copy, pendingEdits: state.whatIf.pendingText)
     self.room = room
-    judging.take()?.work?.letGo()
+    jobs.cancel(.challenge)
+    judgedDesign = nil
     guard room.practice.replacements == before else {
       // Without a path the edits have no backup, and the draft is their only copy.
       if room.designPath != nil { draftFile?.remove() }
@@ -203,7 +200,7 @@ extension LabLoop {
       room = loop.room ?? room
       guard case .changed = ending else { return ending }
       if room.wantsNext, let next = room.next {
-        room = try LessonRoom(next, crew: SideWork.crew)
+        room = try LessonRoom(next, crew: Workers.all)
         last = nil
         continue
       }

@@ -8,15 +8,6 @@ import Tracing
 
 /// The check behind the list of problems, and the runs and explanations of its findings.
 extension LabLoop {
-  struct RunningCheck {
-    let work: SideWork
-    let faults: Int
-    /// True if the lab has started it by itself.
-    let isAutomatic: Bool
-    /// True if the user is waiting for its results.
-    var isRequested: Bool
-  }
-
   /// A larger design would keep a core busy for minutes without being asked.
   private static let mostNodesCheckedOnOpening = 100
 
@@ -27,57 +18,57 @@ extension LabLoop {
       if state.opening == .awaitingCheck { state.opening = .over }
       return
     }
-    startCheck(faults: 1, isRequested: false)
+    startCheck(faults: 1, isAutomatic: true)
   }
 
   func requestCheck(faults: Int) {
     if let checked, checked.faults >= faults { return handle(.checked(checked.report)) }
-    if checking?.faults ?? 0 < faults { startCheck(faults: faults, isRequested: true) }
-    checking?.isRequested = true
+    if runningCheck?.faults ?? 0 < faults { startCheck(faults: faults, isAutomatic: false) }
+    awaitsCheck = true
     lookAfterCheck(waiting: 20)
-    if let checking { handle(.busy(checking.work.words)) }
+    if let job = jobs[.check]?.job { handle(.busy(job.words)) }
+  }
+
+  private var runningCheck: (faults: Int, isAutomatic: Bool)? {
+    if case .check(let faults, let isAutomatic)? = jobs[.check]?.task { (faults, isAutomatic) } else { nil }
   }
 
   /// The automatic check goes on in the background, or the title would stay without a verdict.
   func stopRequestedCheck() {
-    guard let checking, checking.isRequested else { return }
-    if checking.isAutomatic {
-      self.checking?.isRequested = false
-      return
-    }
-    checking.work.letGo()
-    self.checking = nil
+    awaitsCheck = false
+    guard runningCheck?.isAutomatic == false else { return }
+    jobs.cancel(.check)
     if checked == nil { handle(.checking(.stopped, found: nil)) }
     // A check of pairs may have replaced the automatic one.
     startFirstCheck()
   }
 
-  private func startCheck(faults: Int, isRequested: Bool) {
-    checking?.work.letGo()
-    let work = SideWork("checking") { [design, lastFailures] in
+  private func startCheck(faults: Int, isAutomatic: Bool) {
+    jobs.start(.check(faults: faults, isAutomatic: isAutomatic), "checking") { [design, lastFailures] in
       .checked(design.check(faults: faults, suspects: lastFailures, $0), faults: faults)
     }
-    checking = RunningCheck(work: work, faults: faults, isAutomatic: !isRequested, isRequested: isRequested)
-    handle(.checking(.running(work.words), found: nil))
+    handle(.checking(.running("checking"), found: nil))
   }
 
   func lookAfterCheck(waiting milliseconds: Int = 0) {
-    guard let work = checking?.work else { return }
-    if case .checked(let report, let faults)? = work.result(within: milliseconds) {
+    guard let job = jobs[.check]?.job else { return }
+    if case .checked(let report, let faults)? = jobs.takeResult(of: .check, within: milliseconds) {
       finishCheck(report, faults: faults)
       return lookAfterLesson()
     }
     // While pairs of faults are tried, the complete list of the single faults stays.
-    let (status, found) = (ProblemList.Status.running(work.words), checked == nil ? work.takeFindings() : nil)
+    let found: [ViolationReport]? =
+      if checked == nil, case .found(let violations)? = job.takePartialResult() { violations } else { nil }
+    let status = ProblemList.Status.running(job.words)
     if found != nil || status != state.problems.status { handle(.checking(status, found: found)) }
   }
 
-  func finishCheck(_ report: GraphReport, faults: Int) {
-    let isRequested = checking?.isRequested ?? true
-    (checked, checking) = ((faults, report), nil)
+  private func finishCheck(_ report: GraphReport, faults: Int) {
+    let wasAwaited = awaitsCheck
+    (checked, awaitsCheck) = ((faults, report), false)
     lastFailures = report.search?.violations.flatMap(\.faults) ?? []
-    if isRequested { handle(.busy("")) }
-    handle(isRequested ? .checked(report) : .listed(report))
+    if wasAwaited { handle(.busy("")) }
+    handle(wasAwaited ? .checked(report) : .listed(report))
   }
 
   func showFinding(_ position: Int) {
@@ -105,7 +96,7 @@ extension LabLoop {
   /// Runs a plan and goes to the step of the finding; without one, to the first violation or the end.
   func show(_ plan: RunPlan, finding: Riddle?) {
     // While the user moves through the list, the next problem replaces this one.
-    begin("running \(plan.name)", givesWay: state.focus.isAboutProblems) { [session] _ in
+    begin("running \(plan.name)", as: .request(givesWay: state.focus.isAboutProblems)) { [session] _ in
       var copy = session
       copy.start(plan)
       let shown = finding.flatMap(copy.step) == nil ? copy.firstFailure : finding

@@ -13,10 +13,10 @@ extension LabLoop {
   /// Starts the search for remedies. The user did not ask for it, so it yields to any work that the user requests.
   func offerRemedies() {
     if let remedies { return handle(.remedied(remedies)) }
-    begin("trying remedies", givesWay: true) { [design] work in
+    begin("trying remedies", as: .request(givesWay: true)) { [design] work in
       var plan = FixSearch.plan(
-        for: design.loaded, design.fixRequest, crew: SideWork.crew, pace: Self.pace("trying remedies", work))
-      plan.split(design.loaded, crew: SideWork.crew) { work.pace() }
+        for: design.loaded, design.fixRequest, crew: Workers.all, pace: Self.pace("trying remedies", work))
+      plan.split(design.loaded, crew: Workers.all) { work.pace() }
       return .remedied(plan)
     }
   }
@@ -34,7 +34,7 @@ extension LabLoop {
     }
   }
 
-  static func pace(_ words: String, _ work: SideWork) -> @Sendable (Int) -> Pace {
+  static func pace(_ words: String, _ work: LabJob) -> @Sendable (Int) -> Pace {
     let start = ProgressLine.milliseconds()
     return { runs in
       let left = searchSeconds - (ProgressLine.milliseconds() - start) / 1_000

@@ -10,23 +10,18 @@ extension LabLoop {
 
   func lookAfterStory() {
     while let wanted = state.missingStory {
-      var patience = 0
-      if telling?.wanted != wanted {
-        telling?.work.letGo()
-        telling = (wanted, start(wanted))
-        if case .story = wanted { patience = Self.storyWait }
-      }
-      guard case .event(let event)? = telling?.work.result(within: patience) else { return }
-      telling = nil
+      guard case .event(let event)? = poll(wanted) else { return }
       handle(event)
       if case .advised = event, state.isExplaining { offerRemedies() }
     }
-    telling.take()?.work.letGo()
+    jobs.cancel(.story)
   }
 
   /// Finding the fix repeats the run many times, so the story is shown first.
-  private func start(_ wanted: StoryWork) -> SideWork {
-    SideWork("reading the run") { [session, design, shown = state.explanation] work in
+  private func poll(_ wanted: StoryWork) -> LabResult? {
+    let wait = if case .story = wanted { Self.storyWait } else { 0 }
+    return jobs.poll(.story(wanted), "reading the run", within: wait) {
+      [session, design, shown = state.explanation] work in
       if case .story(_, let riddle) = wanted { return .event(.docked(session.explainRun(riddle) { work.pace() })) }
       var advised = shown ?? Explanation(.course)
       session.advise(on: &advised, of: design.loaded) { work.pace() }

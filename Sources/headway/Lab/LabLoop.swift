@@ -41,27 +41,18 @@ final class LabLoop {
   var setAside: UneditedDesign?
   /// Set aside while its schedule is shown with the rule restored.
   var counterexample: LabSession?
-  /// What goes on beside the screen; one thing at a time.
-  private var work: SideWork?
+  var jobs = JobTable<LabTask, LabResult>()
   /// The last check, by how many faults at a time it tried.
   var checked: (faults: Int, report: GraphReport)?
   /// The faults that failed the last check, with which the check after an edit begins.
   var lastFailures: [NamedFault] = []
-  /// The check that is running. It has a thread of its own, so that the user can go on working.
-  var checking: RunningCheck?
-  /// The check of the unedited design, if an edit came before its end.
-  var originalCheck: SideWork?
-  /// The runs behind the views of coupling.
-  var measuring: SideWork?
-  var previewing: RunningPreview?
-  /// What the story pane waits for.
-  var telling: (wanted: StoryWork, work: SideWork)?
-  var fixCheck: FixCheck?
-  /// The latest design of a challenge, and its judge until that has a verdict.
-  var judging: (design: LoadedGraph, work: SideWork?)?
+  /// True while the user waits for the check that is running.
+  var awaitsCheck = false
+  /// The check of the design that the fix on the screen would give.
+  var checkedFix: (text: String, report: GraphReport)?
+  /// The latest design of a challenge that was sent to its judge.
+  var judgedDesign: LoadedGraph?
   private var studied: LoadStudy?
-  /// The load search whose first results have been shown, while it runs.
-  private weak var shownSearch: SideWork?
   private(set) var remedies: FixPlan?
   private let terminal: Terminal
   /// Nil for a lab without one.
@@ -117,9 +108,8 @@ final class LabLoop {
       lookAfterWhatIf()
       lookAfterCoupling()
       if let ending {
+        jobs.cancelAll()
         dropResults()
-        originalCheck?.letGo()
-        judging?.work?.letGo()
         if let setAside, !setAside.isCarriedOver { session = setAside.session }
         return ending
       }
@@ -128,10 +118,7 @@ final class LabLoop {
       lookAfterCrashPreview()
       terminal.present(state.frame())
       let frameWait = state.frameMilliseconds.map { max(0, $0 - Int(ProgressLine.milliseconds() - lastTick)) }
-      let isIdle =
-        work == nil && checking == nil && originalCheck == nil && measuring == nil && previewing == nil
-        && judging?.work == nil && telling == nil && fixCheck?.work == nil
-      let wait = [frameWait, isIdle ? nil : Self.sideWorkWait, file?.patience].compactMap(\.self).min()
+      let wait = [frameWait, jobs.isIdle ? nil : Self.jobWait, file?.patience].compactMap(\.self).min()
       var input = terminal.next(within: wait, or: file?.watch?.descriptor)
       // A burst, of pasted text or a wheel, is one frame; it is cut so that a held key still shows movement.
       for _ in 0..<64 {
@@ -195,7 +182,7 @@ final class LabLoop {
       // The session begins here: only what differs from this is worth saving.
       keeper?.keep(session, screen: screen, now: ProgressLine.milliseconds(), isPlaying: false)
       // The run of the worst problem must not arrive after the user's first key.
-      if opening == .onProblem { work.take()?.letGo() }
+      if opening == .onProblem { jobs.cancel(.request) }
     }
     followEdits()
     for command in commands { perform(command) }
@@ -203,10 +190,8 @@ final class LabLoop {
 
   /// Stops all work on the design, and forgets its results.
   func dropResults() {
-    for running in [work, checking?.work, measuring, previewing.take()?.work, telling.take()?.work, fixCheck?.work] {
-      running?.letGo()
-    }
-    (work, checking, measuring) = (nil, nil, nil)
+    jobs.cancelAll(except: [.originalCheck, .challenge])
+    awaitsCheck = false
     (checked, studied, remedies) = (nil, nil, nil)
   }
 
@@ -222,7 +207,7 @@ final class LabLoop {
     case .listOffers(let subject): return handle(.offers(subject, session.offers(subject)))
     case .startScenario(let position): return perform(.start(plan(at: position)))
     case .start(let plan):
-      if let work, work === shownSearch { performBeside(.letGo) }
+      if let (task, job) = jobs[.request], task == .loadSearch, job.partialResultsTaken > 0 { performBeside(.letGo) }
       return begin("running \(plan.name)") { [session] work in
         var copy = session
         copy.start(plan, work.following("running \(plan.name)"))
@@ -377,7 +362,7 @@ final class LabLoop {
   // MARK: Beside the screen
 
   /// How long to wait for a key before looking after what goes on beside the screen.
-  private static let sideWorkWait = 50
+  private static let jobWait = 50
   /// A longer way to a step would hold up the keys.
   private static let mostStepsAtOnce = 50_000
 
@@ -388,7 +373,7 @@ final class LabLoop {
     case .check(let faults): requestCheck(faults: faults)
     case .study:
       if let studied { return handle(.studied(studied)) }
-      begin("searching under load") { design.study(session.graph, $0) }
+      begin("searching under load", as: .loadSearch) { design.study(session.graph, $0) }
     case .showFinding(let position): showFinding(position)
     case .runDefault: runDefault()
     case .shrink:
@@ -409,8 +394,7 @@ final class LabLoop {
     case .openBeside(let path): openBeside(path)
     case .export(let export): write(export)
     case .letGo:
-      work?.letGo()
-      work = nil
+      jobs.cancel(.request)
       stopRequestedCheck()
       handle(.busy(""))
     case .go, .intervene, .plan, .listOffers, .startScenario, .start, .switchBranch, .show, .toggleBookmark,
@@ -430,41 +414,38 @@ final class LabLoop {
 
   /// Lets the other design of a split screen run the branch that is shown.
   private func lookAfterSplit() {
-    guard work?.givesWay != false, state.isSplitBehind, let other = state.split?.counterpart else { return }
+    guard acceptsRequest, state.isSplitBehind, let other = state.split?.counterpart else { return }
     begin("running \(other.file)") { [session] _ in
       .event(.beside(Counterpart(other.session, file: other.file, following: session)))
     }
   }
 
+  private var acceptsRequest: Bool { [nil, .request(givesWay: true)].contains(jobs[.request]?.task) }
+
   func begin(
-    _ words: String, givesWay: Bool = false, _ body: @escaping @Sendable (SideWork) -> SideWork.Result
+    _ words: String, as task: LabTask = .request(givesWay: false), _ body: @escaping @Sendable (LabJob) -> LabResult
   ) {
-    guard work?.givesWay != false else { return handle(.failed("another task is running: Esc stops it")) }
-    work?.letGo()
+    guard acceptsRequest else { return handle(.failed("another task is running: Esc stops it")) }
     if session.history.tracedSteps != nil { OperatingSystem.releaseFreedMemory() }
-    let begun = SideWork(words, givesWay: givesWay, body)
-    work = begun
+    jobs.start(task, words, body)
     // Most runs are done before anybody could see that they began.
-    if let result = begun.result(within: 20) { return finish(result) }
+    if let result = jobs.takeResult(of: .request, within: 20) { return finish(result) }
     handle(.busy(words))
   }
 
   private func lookAfterWork() {
-    guard let work else {
-      let waiting = checking.flatMap { $0.isRequested ? $0.work.words : nil } ?? ""
+    guard let job = jobs[.request]?.job else {
+      let waiting = awaitsCheck ? jobs[.check]?.job.words ?? "" : ""
       return state.busy == waiting ? () : handle(.busy(waiting))
     }
-    if let result = work.result() { return finish(result) }
-    if let study = work.takeStudy() {
-      handle(work === shownSearch ? .studyGrew(study) : .studied(study))
-      shownSearch = work
-    }
-    if let card = work.takeCard() { handle(.decided(card)) }
-    if state.busy != work.words { handle(.busy(work.words)) }
+    if let result = jobs.takeResult(of: .request) { return finish(result) }
+    let partial = job.takePartialResult()
+    if case .studied(let study)? = partial { handle(job.partialResultsTaken > 1 ? .studyGrew(study) : .studied(study)) }
+    if case .event(let event)? = partial { handle(event) }
+    if state.busy != job.words { handle(.busy(job.words)) }
   }
 
-  private func finish(_ result: SideWork.Result) {
-    work = nil
+  private func finish(_ result: LabResult) {
     handle(.busy(""))
     switch result {
     case .session(let copy, let then):
@@ -476,12 +457,11 @@ final class LabLoop {
     case .remedied(let plan):
       remedies = plan
       handle(.remedied(plan))
-    case .checked(let report, let faults): finishCheck(report, faults: faults)
     case .studied(let study):
       studied = study
       handle(.studied(study))
     case .lesson(let copy): adopt(copy)
-    case .judged(let verdict): take(verdict: verdict)
+    case .found, .checked, .judged: preconditionFailure("no request has this result")
     }
     lookAfterLesson()
   }

@@ -156,11 +156,11 @@ struct RecordCommand: ParsableCommand {
     if check {
       var options = CheckOptions(run: request.options, rules: RuleArguments.ofProject)
       options.isFinal = true
-      var report = Lab.check(request.loaded, options, crew: SideWork.crew) { _ in
+      var report = Lab.check(request.loaded, options, crew: Workers.all) { _ in
         Interruption.signal == nil ? .goOn : .stop
       }
       report.addBlames(of: request.loaded, request.options) { Interruption.signal == nil ? .goOn : .stop }
-      report.tryDefaultsAfterPass(of: request.loaded, options, known: nil, crew: SideWork.crew) {
+      report.tryDefaultsAfterPass(of: request.loaded, options, known: nil, crew: Workers.all) {
         Interruption.signal == nil ? .goOn : .stop
       }
       _ = update(&state, .listed(report))

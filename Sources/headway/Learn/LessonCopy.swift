@@ -14,8 +14,8 @@ struct LessonCopy: Sendable {
   /// For reports that are read on this screen.
   let style: TextStyle
 
-  mutating func carryOut(_ wish: LessonWish, _ work: SideWork) throws(LessonMistake) {
-    let (crew, pace) = (SideWork.crew, { @Sendable in work.pace() })
+  mutating func carryOut(_ wish: LessonWish, _ work: LabJob) throws(LessonMistake) {
+    let (crew, pace) = (Workers.all, { @Sendable in work.pace() })
     switch wish {
     case .goOn:
       guard play.goOn() else { return }

@@ -12,6 +12,14 @@ public struct Drawing: Equatable, Sendable {
     public var width: Int
   }
 
+  /// Where a link leaves the side of its box.
+  public struct Exit: Hashable, Sendable {
+    /// In the room of the box; -1 is its top border.
+    public let row: Int
+    /// As in `Diagram.Link`.
+    public let step: Int?
+  }
+
   public let diagram: Diagram
   /// 0...3.
   public let zoom: Int
@@ -28,6 +36,8 @@ public struct Drawing: Equatable, Sendable {
   public let hasLabels: Bool
   /// By link.
   public let routes: [Route]
+  /// By box; empty if links run from top to bottom.
+  public let exits: [[Exit]]
   /// Each label of the diagram once per link or trunk; none at zoom 0.
   public let labels: [Label]
   /// The labels that only have a number in the drawing: painted below it, one a row.
@@ -70,6 +80,11 @@ public struct Drawing: Equatable, Sendable {
     (isTopDown, hasLabels) = (detail.isTopDown, detail.labelLimit > 0)
     self.routes = routes.compactMap { $0 }
     precondition(self.routes.count == diagram.links.count, "a link without a route")
+    var exits = Array(repeating: [Exit](), count: boxes.count)
+    for (link, route) in zip(diagram.links, self.routes) where !detail.isTopDown {
+      exits[link.from].append(Exit(row: route.points[0].y - boxes[link.from].y - 1, step: link.step))
+    }
+    self.exits = exits
     self.labels = labels
     legend = texts.legend
     width = max(sheet.width, legend.map { TextWidth.of($0, glyphs: detail.glyphs) }.max() ?? 0)

@@ -38,24 +38,24 @@ struct BoxText {
       addState(of: shown, story, isSmall: drawing.zoom == 1, showsCount: false)
       return
     }
-    var lines = drawing.lines[box].prefix(inner)
+    var lines: [BoxLine?] = Array(drawing.lines[box].prefix(inner))
     if drawing.zoom == 1 {
       let others = zip(story.alarms, story.effects).filter { $0.1 == nil || !fits($0.0.text) }
       let free = max(room.height > 1 ? 1 : 0, room.height - others.count - (pressure?.lines.count ?? 0))
       lines =
-        WorkLines(box: shown, story: story, state: state)
-        .choose(from: drawing.lines[box], rows: min(inner, free), hasSpareRow: free > inner, width: width)[...]
+        WorkLines(box: shown, story: story, state: state, exits: drawing.exits[box], innerRows: inner)
+        .choose(from: drawing.lines[box], rows: min(inner, free), hasSpareRow: free > inner, width: width)
     }
-    for (row, line) in lines.enumerated() { rows[row] = piece(for: line) }
+    for (row, line) in lines.enumerated() { rows[row] = line.map(piece) }
     var alarms: [StyledLine.Piece] = []
     for (alarm, effect) in zip(story.alarms, story.effects) {
-      guard let effect, let row = lines.firstIndex(where: { $0.effect == effect }), !isKept[row], fits(alarm.text)
+      guard let effect, let row = lines.firstIndex(where: { $0?.effect == effect }), !isKept[row], fits(alarm.text)
       else {
         alarms.append(alarm)
         continue
       }
       (rows[row], isKept[row]) = (alarm, true)
-      if row + 1 < lines.count, lines[row + 1].role == .warning { isKept[row + 1] = true }
+      if row + 1 < lines.count, lines[row + 1]?.role == .warning { isKept[row + 1] = true }
     }
     let progress = BoxProgress(of: shown, in: state)
     if progress != nil { markSteps(of: shown, in: lines) }
@@ -65,7 +65,8 @@ struct BoxText {
       addTeam(state.scene.places(in: box))
     } else {
       if let progress, pressure?.lines.isEmpty != false {
-        add(progress, hasSteps: drawing.zoom > 1 || !lines.isEmpty, isAlone: state.moment[shown.id].inHand <= 1)
+        let isAlone = state.moment[shown.id].inHand <= 1
+        add(progress, hasSteps: drawing.zoom > 1 || lines.contains { $0 != nil }, isAlone: isAlone)
       }
       addState(of: shown, story, isSmall: drawing.zoom == 1, showsCount: pressure?.lines.isEmpty != false)
     }
@@ -98,9 +99,9 @@ struct BoxText {
 
   private static let gutter = String(repeating: " ", count: BoxLine.gutter)
 
-  private mutating func markSteps(of box: Diagram.Box, in lines: ArraySlice<BoxLine>) {
+  private mutating func markSteps(of box: Diagram.Box, in lines: [BoxLine?]) {
     guard let marks = state.request?.marks else { return }
-    for (row, line) in lines.enumerated() {
+    for case (let row, let line?) in lines.enumerated() {
       guard var piece = rows[row] else { continue }
       guard let step = box.steps[line.step].id else {
         // An arm without steps has no mark, but lines up with the other arms.
@@ -119,13 +120,13 @@ struct BoxText {
   }
 
   /// A crash must not cover the state that it has taken back.
-  private mutating func addRows(of box: Diagram.Box, in lines: ArraySlice<BoxLine>) {
-    for (row, line) in lines.enumerated() {
+  private mutating func addRows(of box: Diagram.Box, in lines: [BoxLine?]) {
+    for case (let row, let line?) in lines.enumerated() {
       guard let slot = box.steps[line.step].row else { continue }
       let words = state.rows.dropFirst(slot.position).first.map { RowWords(row: $0, glyphs: state.glyphs) }
       let forms = line.role == .step ? words?.state : words?.keeping
       // Without its row, the second line would seem to be about the step above.
-      let isAlone = line.role != .step && (row == 0 || lines[row - 1].step != line.step || !isKept[row - 1])
+      let isAlone = line.role != .step && (row == 0 || lines[row - 1]?.step != line.step || !isKept[row - 1])
       rows[row] = isAlone ? nil : forms?.first { [self] in fits($0.text) }
       isKept[row] = rows[row] != nil
     }

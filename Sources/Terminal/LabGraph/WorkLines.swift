@@ -10,11 +10,16 @@ struct WorkLines {
   let box: Diagram.Box
   let story: PlaceStory
   let state: GraphState
+  let exits: [Drawing.Exit]
+  /// The rows between the borders.
+  let innerRows: Int
 
-  /// Whole lines only, in the order of their steps.
+  /// Whole lines only, by row. A row at which a link starts has the step of that link, or none.
   ///
-  /// - Parameter hasSpareRow: true if the key of the last step may take one more row.
-  func choose(from all: [BoxLine], rows: Int, hasSpareRow: Bool, width: Int) -> [BoxLine] {
+  /// - Parameters:
+  ///   - rows: how many lines to choose.
+  ///   - hasSpareRow: true if a key or an effect may take the bottom border.
+  func choose(from all: [BoxLine], rows: Int, hasSpareRow: Bool, width: Int) -> [BoxLine?] {
     let ranked = all.indices.compactMap { position -> (rank: Int, position: Int)? in
       let line = all[position]
       let gutter = line.role == .step ? BoxLine.gutter : 0
@@ -28,7 +33,60 @@ struct WorkLines {
       let isKey = all[next].role == .note && box.steps[all[next].step].row == nil
       if hasSpareRow { chosen.append(next) } else if isKey { chosen[rows - 1] = next }
     }
-    return chosen.sorted().map { all[$0] }
+    var lines = place(chosen.map { all[$0] }, hasSpareRow: hasSpareRow)
+    // The steps of links make up for lines that found no row.
+    for line in ranked.map({ all[$0] }) where line.role == .step && lines.count(where: { $0 != nil }) < chosen.count {
+      if let row = exit(of: line), lines[row] == nil { lines[row] = line }
+    }
+    return lines
+  }
+
+  /// Leaves out what finds no row, the last first.
+  private func place(_ chosen: [BoxLine], hasSpareRow: Bool) -> [BoxLine?] {
+    var lines = [BoxLine?](repeating: nil, count: innerRows + (hasSpareRow ? 1 : 0))
+    var open = lines.indices.filter { row in !exits.contains { $0.row == row } }
+    var unlinked: [BoxLine] = []
+    for line in chosen {
+      let hasRow = unlinked.count < open.count { $0 < innerRows || isEssential(line) }
+      guard let row = exit(of: line) else {
+        if hasRow { unlinked.append(line) }
+        continue
+      }
+      if lines[row] == nil {
+        lines[row] = line
+      } else if hasRow, let below = open.firstIndex(of: row + 1) {
+        lines[open.remove(at: below)] = line
+      }
+    }
+    if unlinked.count < open.count { open.removeAll { $0 == innerRows } }
+    // The sort is stable, so a note stays behind its step.
+    arrange(unlinked.sorted { $0.step < $1.step }, in: open, &lines)
+    return lines
+  }
+
+  /// Keeps the order of the lines. Where the rows allow it, each stands below the links of earlier steps.
+  private func arrange(_ unlinked: [BoxLine], in open: [Int], _ lines: inout [BoxLine?]) {
+    var free = open[...]
+    for (position, line) in unlinked.enumerated() {
+      let earlier = exits.filter { $0.step ?? .max <= line.step }.map(\.row).max() ?? -1
+      while free.count > unlinked.count - position, free[free.startIndex] < earlier { free.removeFirst() }
+      let row = free.removeFirst()
+      // Apart from its step, a key or a warning would seem to be about another one.
+      if let step = lines.firstIndex(where: { $0?.step == line.step }), step != row - 1 { continue }
+      lines[row] = line
+    }
+  }
+
+  /// The row at which the links of this line's step start, and no others.
+  private func exit(of line: BoxLine) -> Int? {
+    exits.first { exit in
+      exit.step == line.step && (0..<innerRows).contains(exit.row)
+        && exits.allSatisfy { $0.row != exit.row || $0.step == exit.step }
+    }?.row
+  }
+
+  private func isEssential(_ line: BoxLine) -> Bool {
+    line.effect != nil || line.role != .step || box.steps[line.step].row != nil
   }
 
   private func length(_ line: BoxLine) -> Int { TextWidth.of(line.text, glyphs: state.glyphs) }

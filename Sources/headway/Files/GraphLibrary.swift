@@ -33,23 +33,28 @@ struct GalleryShelves {
   private(set) var folders: [GalleryFolder] = []
   /// What the list leaves out, in words; empty where it is whole.
   private(set) var remark = ""
+  private(set) var pair: DemoPair?
+  /// True if the user has named the folder, and so wants its list at once.
+  private(set) var isOfNamedFolder = false
 
   /// Names looked at below the current folder: somebody's home has millions, and a person waits.
   static let nameLimit = 20_000
 
-  /// With the library and the lessons that come with the program. Without them it still lists the current folder.
-  static func current() -> GalleryShelves {
+  /// With the library and the lessons that come with the program. Without them it still lists the folder.
+  ///
+  /// - Parameter folder: nil for the current one.
+  static func current(folder: String?) -> GalleryShelves {
     do {
-      return GalleryShelves(library: try GraphLibrary.folder(), lessons: try LessonFolder.parts())
+      return GalleryShelves(library: try GraphLibrary.folder(), lessons: try LessonFolder.parts(), folder: folder)
     } catch {
-      var shelves = GalleryShelves(library: nil)
+      var shelves = GalleryShelves(library: nil, folder: folder)
       shelves.remark = error.message ?? shelves.remark
       return shelves
     }
   }
 
   /// - Parameter lessons: the parts of the course.
-  init(library: String?, lessons: [(title: String, paths: [String])] = []) {
+  init(library: String?, lessons: [(title: String, paths: [String])] = [], folder: String? = nil) {
     for (title, paths) in lessons {
       entries += paths.map { GalleryEntry(.lessons, path: $0, folder: title, name: GraphPaths.name(of: $0)) }
     }
@@ -62,8 +67,15 @@ struct GalleryShelves {
       entries[entries.count - 1].content = .log(story.caption.joined(separator: ". "))
     }
     let libraryRoot = library.flatMap { GraphPaths.real($0) }
-    // Beside the library of a source tree lie only designs for tests and benchmarks.
-    if libraryRoot == nil || libraryRoot != GraphPaths.real("Graphs") { addDesigns(below: ".", besides: libraryRoot) }
+    isOfNamedFolder = folder != nil
+    if let folder {
+      addDesigns(below: FilePath(folder).string, besides: nil)
+    } else if libraryRoot == nil || libraryRoot != GraphPaths.real("Graphs") {
+      // Beside the library of a source tree lie only designs for tests and benchmarks.
+      addDesigns(below: ".", besides: libraryRoot)
+    }
+    pair = libraryRoot.flatMap(DemoPair.init)
+    if let pair { entries.append(pair.entry) }
     if let libraryRoot { add(.library, below: libraryRoot, paths: GraphPaths.designs(below: libraryRoot)) }
     // What lies in no folder of its shelf has no heading either, so that it comes first.
     entries = GalleryEntry.Shelf.allCases.flatMap { shelf in

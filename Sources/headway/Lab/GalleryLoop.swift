@@ -8,21 +8,24 @@ import Screen
 /// The gallery on a terminal, with the labs that are opened from it.
 struct GalleryLoop {
   /// Makes the lab on a design, after one that was left because that was changed; or says why not.
-  typealias Opening = (_ path: String, _ left: LabLoop?) throws(CommandFailure) -> LabLoop
+  typealias Opening = (_ path: String, _ beside: String?, _ left: LabLoop?) throws(CommandFailure) -> LabLoop
 
   private let screen: LabScreen
   private var terminal: Terminal { screen.terminal }
   private var state: GalleryState
   private let open: Opening
+  private let pair: DemoPair?
 
   init(_ shelves: GalleryShelves, _ screen: LabScreen, open: @escaping Opening) {
     self.screen = screen
     self.open = open
+    pair = shelves.pair
     state = GalleryState(
       entries: shelves.entries, folders: shelves.folders, glyphs: screen.glyphs, keys: screen.keys,
       width: screen.terminal.width, height: screen.terminal.height)
     state.isMouseOn = screen.settings.isMouseOn
     state.notice = shelves.remark
+    if shelves.isOfNamedFolder { state.listOwnDesigns() }
     // The front door names the next lesson, and counts those that are done.
     let lessons = state.entries.indices.filter { state.entries[$0].shelf == .lessons }
     let next = lessons.first { !isDone(state.entries[$0].path) }
@@ -129,7 +132,7 @@ struct GalleryLoop {
         demo?.remove()
       }
       while case .changed = ending {
-        let lab = try open(demo?.path ?? entry.path, left)
+        let lab = try open(demo?.path ?? entry.path, entry.shelf == .pair ? pair?.second : nil, left)
         if isNew, left == nil {
           lab.draftFile?.remove()
           lab.state.toggleWhatIf()

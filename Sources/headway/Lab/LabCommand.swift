@@ -20,6 +20,7 @@ struct LabCommand: ParsableCommand {
     discussion: """
       EXAMPLES:
         headway lab                   a gallery of local designs and built-in examples
+        headway lab designs           the designs in a folder
         headway lab checkout.yaml
         headway lab --new checkout.yaml   build a design from nothing
         headway lab checkout.yaml --scenario payment-dies
@@ -41,7 +42,7 @@ struct LabCommand: ParsableCommand {
 
   @Argument(
     help: ArgumentHelp(
-      "A graph file, a saved run or session (*.json), or the story of a log (its name, or *.steps).",
+      "A graph file, a folder, a saved run or session (*.json), or the story of a log (its name, or *.steps).",
       valueName: "graph|run"),
     completion: .file()
   )
@@ -72,11 +73,7 @@ struct LabCommand: ParsableCommand {
     if sessions.new { try NewDesign.create(at: path) }
     var opening = try opening(path, announces: true)
     opening.lab.notes.forEach(Console.message)
-    let counterpart = try view.beside.map {
-      try Counterparts.open(
-        $0, following: &opening.lab.session, opening.request.options,
-        choosesRun: !describesRun && view.step == nil && !opening.request.isSavedRun)
-    }
+    let counterpart = try view.beside.map { try self.counterpart($0, to: &opening) }
     // The engine is quick, but a person may have lost patience with a large graph.
     if let signal = Interruption.signal { throw CommandFailure.verdict(128 + signal) }
     let screen = try LabScreen(settings, usesColour: usesColour)
@@ -90,12 +87,35 @@ struct LabCommand: ParsableCommand {
 
   /// The gallery, and whatever is opened from it.
   private func browse() throws {
+    let shelves = GalleryShelves.current(folder: folder)
+    if let folder, !shelves.entries.contains(where: { $0.shelf == .folder || $0.shelf == .other }) {
+      throw CommandFailure.cannot("there is no graph file in or below '\(folder)'")
+    }
     let screen = try LabScreen(try settings(), usesColour: usesColour)
-    var gallery = GalleryLoop(.current(), screen) { path, left throws(CommandFailure) in
+    var gallery = GalleryLoop(shelves, screen) { path, beside, left throws(CommandFailure) in
       if let left { return try reopened(path, after: left, screen) }
+      if let beside { return try pair(path, beside: beside, screen) }
       return loop(try opening(path, announces: false), path, screen)
     }
     try gallery.run().conclude(screen)
+  }
+
+  /// The lab on two designs under an outage, whichever run its last visit has left.
+  private func pair(_ path: String, beside: String, _ screen: LabScreen) throws(CommandFailure) -> LabLoop {
+    var command = self
+    command.view.beside = beside
+    var opening = try opening(path, announces: false)
+    opening.lab.session.start(.calm(of: opening.lab.session.graph))
+    let counterpart = try counterpart(beside, to: &opening)
+    let loop = command.loop(opening, path, screen)
+    loop.handle(.beside(counterpart))
+    return loop
+  }
+
+  private func counterpart(_ path: String, to opening: inout Opening) throws(CommandFailure) -> Counterpart {
+    try Counterparts.open(
+      path, following: &opening.lab.session, opening.request.options,
+      choosesRun: !describesRun && view.step == nil && !opening.request.isSavedRun)
   }
 
   /// What the files and the environment say, and over it the flags.
@@ -208,6 +228,9 @@ struct LabCommand: ParsableCommand {
 
   private var isAltered: Bool { !start.changes.asked.isEmpty }
 
+  /// The folder to list, if the path is one and does not stand for one design.
+  private var folder: String? { path.map(GraphPaths.design).flatMap { GraphPaths.isFolder($0) ? $0 : nil } }
+
   /// Nil for the gallery.
   private func chosenPath() throws(CommandFailure) -> String? {
     if sessions.new {
@@ -227,14 +250,15 @@ struct LabCommand: ParsableCommand {
       throw CommandFailure(message: "`--set` and `--weaken` need `--protocol` or a story", status: 64)
     }
     // A saved run has its design with it; the graph beside it is how `check` names the file to open.
-    if let path = sessions.savedRun ?? path.map(GraphPaths.design) { return path }
-    if sessions.resume {
+    if let run = sessions.savedRun { return run }
+    if let path, folder == nil { return GraphPaths.design(at: path) }
+    if sessions.resume, folder == nil {
       guard let latest = SessionFolder()?.latest else { throw .cannot("there is no session to resume") }
       return latest
     }
-    guard !describesRun, view.step ?? 0 == 0, view.beside == nil, view.focus == nil, view.view == nil, !isAltered else {
-      throw CommandFailure(message: "these options need a graph file", status: 64)
-    }
+    guard !describesRun, view.step ?? 0 == 0, view.beside == nil, view.focus == nil, view.view == nil, !isAltered,
+      !sessions.resume
+    else { throw CommandFailure(message: "these options need a graph file", status: 64) }
     return nil
   }
 

@@ -42,6 +42,42 @@ import Testing
     #expect(terminal.hasModesOfBefore)
   }
 
+  @Test func `a folder opens on the list of its designs`() throws {
+    let folder = try folder()
+    let terminal = try PseudoTerminal(["lab", "library/"], in: folder.url)
+    try terminal.wait(for: "theirs")
+    #expect(!terminal.screen.lines.contains { $0.contains("mine") || $0.contains("Build your own") })
+    try terminal.press("\r", until: "V coupling")
+    #expect(terminal.screen.lines.first?.contains("theirs") == true)
+  }
+
+  @Test func `a folder without designs is refused`() throws {
+    let folder = try Folder()
+    try folder.write("notes/plan.txt", "")
+    let terminal = try PseudoTerminal(["lab", "notes"], in: folder.url)
+    #expect(try terminal.waitForExit() == 2)
+    #expect(terminal.screen.text.contains("there is no graph file in or below 'notes'"))
+  }
+
+  @Test func `the front door opens two designs under an outage, on each visit`() throws {
+    let folder = try Folder()
+    let terminal = try PseudoTerminal([], in: folder.url)
+    try terminal.wait(for: "> See a card charged twice")
+    try terminal.press("j", until: "> See calls and queues in one outage")
+    for _ in 0..<2 {
+      try terminal.press("\r", until: "choreographed-outbox")
+      try terminal.wait(for: "stock is down for 30s")
+      try terminal.wait(for: "15 done, 15 refused")
+      // Another run, which the session keeps.
+      terminal.type("\u{1B}")
+      try terminal.settleWholly()
+      terminal.type("S0")
+      try terminal.settleWholly()
+      #expect(!terminal.screen.text.contains("stock is down"))
+      try terminal.press("q", until: "Build your own")
+    }
+  }
+
   @Test func theDemoIsFixedByEnterAndBrokenAgainNextTime() throws {
     let folder = try Folder()
     let terminal = try PseudoTerminal([], in: folder.url, environment: ["TMPDIR": folder.url.path])

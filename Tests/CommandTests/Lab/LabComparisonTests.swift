@@ -108,7 +108,7 @@ import Testing
     try FileManager.default.removeItem(at: folder.url.appendingPathComponent("shop.yaml"))
     let gallery = try PseudoTerminal(["lab"], in: folder.url, columns: 160, rows: 48)
     try gallery.wait(for: "Examples")
-    try gallery.press("jj\r", until: "checkout  Calls, a queue, events or a workflow")
+    try gallery.press("jjj\r", until: "checkout  Calls, a queue, events or a workflow")
     try gallery.press("/checkout/sync", until: "KNOWN to fail")
     gallery.expect("you operate")
   }

@@ -31,7 +31,7 @@ struct FrontDoor {
   init(_ state: GalleryState) {
     entries = state.entries
     addOwnDesigns()
-    if let demo = positions(on: .demo).first {
+    for demo in positions(on: .demo) + positions(on: .pair) {
       choices.append(Choice(name: entries[demo].name, details: ["1 min"], effect: .open, entry: demo))
     }
     addLessons()

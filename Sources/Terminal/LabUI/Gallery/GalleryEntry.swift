@@ -9,6 +9,8 @@ public struct GalleryEntry: Sendable {
     case folder = "Below this folder"
     /// A design that is copied anew each time it is opened.
     case demo = "Demo"
+    /// Two examples that open side by side.
+    case pair = "Two designs"
     case lessons = "Lessons"
     case library = "Examples"
     case logs = "Replicated logs"

@@ -94,6 +94,9 @@ public struct GalleryState: Sendable {
     }
   }
 
+  /// Goes past the front door, to the designs of the folder.
+  public mutating func listOwnDesigns() { enter(.own) }
+
   /// Lists a new design first, and selects it.
   public mutating func insert(_ entry: GalleryEntry) {
     entries.insert(entry, at: 0)

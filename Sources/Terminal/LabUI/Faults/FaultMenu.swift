@@ -132,6 +132,8 @@ struct FaultMenuBuilder {
     lines = known + lines.filter { line in !FaultWay.everywhere.contains { $0 == line.way } }
   }
 
+  mutating func moveLastLineToTop() { lines.insert(lines.removeLast(), at: 0) }
+
   // MARK: What several things have in common
 
   mutating func addHealing(of place: Edge.End, _ scope: HealScope) {

@@ -63,6 +63,18 @@ extension FaultMenuBuilder {
     }
     if !isTable { addRedrive(of: channel) }
     sortByWay()
+    addCrashOfLeader(of: channel)
+  }
+
+  /// The first line, since a change of leader is what tests a replicated log.
+  private mutating func addCrashOfLeader(of channel: ChannelID) {
+    guard let leader = state.replicatedLog(of: .channel(channel))?.machines.first(where: \.isOrderer),
+      let target = leader.target
+    else { return }
+    let crash = fault(.crash(target, restart: .seconds(1), disk: .keep))
+    let label = "crash the \(leader.role) of its log (\(leader.name)), back after 1s"
+    add(preferring: "L", label, detail: crash.text, .fault(crash))
+    moveLastLineToTop()
   }
 
   /// The menu of a dead-letter queue offers the redrive of each channel that parks records in it.

@@ -63,7 +63,7 @@ struct MapState: PaneState {
       switch input {
       case .scroll, .shift: input.direction.flatMap { move($0, in: lab) }
       case .jump(let line): .select(.place(lab.places[line]))
-      case .open: .action(lab.graph.logAlone == nil ? .focusInspector : .faultMenu)
+      case .open: .action(lab.graph.logAlone != nil ? .faultMenu : lab.opensLog ? .replicasView : .focusInspector)
       case .click(let point): click(at: point, in: lab)
       }
     return request.map { [$0] } ?? []

@@ -57,11 +57,13 @@ extension AppState {
     case .graph where lesson?.play.step.challenge?.unit == .edits: [.whatIf, .editSource, .check, step]
     case .graph where lesson != nil: [step, .nextNotable, .tip, isBroken ? .explain : .faultMenu, .faultMenu, .whatIf]
     case .graph where selectedEdge != nil && lesson == nil: [.compareEdge, step, .nextEdge, .faultMenu, .whatIf]
+    case .graph where opensLog: [step, .open, .faultMenu, .playPause, runs]
+    case .graph where view == .run && isWorkflowSelected: [step, .playPause, .faultMenu, runs, .focusProgress]
     case .graph, .inspector:
       [step, .playPause, .faultMenu, runs, storyDocking == .docked ? .nextView : .whatIf]
     case .problems, .story:
       (StoryPane(self).offer == nil ? [] : [.open]) + [.down, .right, .playPause, .faultMenu, .nextView, .sideBySide]
-        + (graph.scenarios.isEmpty ? [] : [.scenarioMenu]) + [.focusGraph, .whatIf]
+        + (graph.scenarios.isEmpty ? [] : [.scenarioMenu]) + [.focusGraph, .whatIf, .focusProgress]
     case .runs: [.down, .branchMenu, .undo]
     case .time: [step, .firstStep, .tip]
     case .log: [step, .faultMenu, .enlargePane]
@@ -70,6 +72,10 @@ extension AppState {
     case .properties: [step, .open, .explain]
     case .progress: [step, .nextNotable, .previousNotable]
     }
+  }
+
+  private var isWorkflowSelected: Bool {
+    if case .node(let node) = selection { graph[node].journal != nil } else { false }
   }
 
   /// What the key does now, where its usual name does not say that.
@@ -81,6 +87,7 @@ extension AppState {
     if action == .restoreRule, logView.restoredRule != nil { return "without the rule" }
     if action == .listView, coupling?.showsFullMatrix == false { return "matrix" }
     if action == .nextView { return view == .run ? "coupling" : "next view" }
+    if action == .open, focus == .graph, opensLog { return "its log" }
     if focus.isAboutProblems {
       if action == .open { return StoryPane(self).offer?.name }
       if action == .faultMenu { return "break \(clipped(name(of: selection), to: 12))" }

@@ -116,7 +116,7 @@ public struct KeyMap: Sendable {
     Binding(.pageDown, [.pageDown], "page down", "Ten lines down"),
     Binding(.nextPlace, [.character("s")], "select next", "Select the next node or channel in the order of the file"),
     Binding(.nextEdge, [.character(";")], "next edge", "Select the next edge of the selected node or channel"),
-    Binding(.open, [.enter], "open", "Inspect the selection, go to a line, or try the fix"),
+    Binding(.open, [.enter], "open", "Open the selection or its log, go to a line, or try the fix"),
     Binding(.find, [.character("/")], "find", "Search this pane; in Events also kind:fault, at:pay"),
     Binding(.findNext, [.character("n")], "next match", "Go to the next match in this pane"),
     Binding(.findPrevious, [.character("N")], "prev match", "Go to the previous match in this pane"),

@@ -15,7 +15,8 @@ extension FaultMenuBuilder {
     let name = state.machineNames(address)
     let gone = machine.health == .crashed ? "\(machine.name) is down already" : nil
     let still = gone ?? (machine.health == .paused ? "it is paused already" : nil)
-    addCrash(.crash, "crash, back after 1s", of: target, refusal: gone)
+    let crash = machine.isOrderer ? "crash the \(machine.role)" : "crash"
+    addCrash(.crash, "\(crash), back after 1s", of: target, refusal: gone)
     addRestart(of: address, isDown: gone != nil)
     addOutages(of: target, crashRefusal: gone, pauseRefusal: still)
     add(

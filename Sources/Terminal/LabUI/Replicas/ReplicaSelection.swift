@@ -10,6 +10,17 @@ extension AppState {
   /// Nil in the other views.
   var shownLog: LogStatus? { view == .replicas ? ReplicasView(self)?.log : nil }
 
+  /// Nil if the place has no log, or only an ideal one.
+  func replicatedLog(of place: Edge.End) -> LogStatus? {
+    moment.logs.first { $0.place == place && $0.machines.contains { $0.target != nil } }
+  }
+
+  /// True if the map has a queue or topic selected, whose replicas Enter then opens.
+  var opensLog: Bool {
+    guard view == .run, split == nil, case .place(.channel(let channel)) = selected else { return false }
+    return replicatedLog(of: .channel(channel)) != nil
+  }
+
   /// Until the user chooses one, it is the machine that orders.
   func selectedMachine(of log: LogStatus) -> LogStatus.Machine? {
     let machines = log.machines.byPart

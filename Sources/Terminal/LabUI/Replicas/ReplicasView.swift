@@ -149,10 +149,11 @@ extension AppState {
 }
 
 extension LogStatus.Machine {
+  /// In the words of its protocol: `leader`, `sequencer`.
+  var role: String { state?.role ?? "orderer" }
+
   /// For a sentence: `leader (term 3)`.
-  fileprivate var title: String {
-    (state?.role ?? "orderer") + (state?.details.first.map { " (\($0))" } ?? "")
-  }
+  fileprivate var title: String { role + (state?.details.first.map { " (\($0))" } ?? "") }
 
   var style: Style { Style(state?.epoch.map(Style.Role.init(epoch:)) ?? .plain, bold: isOrderer) }
 }

@@ -34,6 +34,12 @@ import Testing
     }
   }
 
+  @Test(arguments: ["1s", "never"])
+  func `a call that a crash has cut off is owed, even if its error would be ignored`(restart: String) throws {
+    let design = Self.design("{effect: pack}, {call: depot, on_error: ignore}")
+    #expect(try JudgedRun(design, "{crash: shop, before: depot, restart: \(restart)}").outcome.contains(.partial))
+  }
+
   @Test(arguments: [["near", "far"], ["far", "near"]], [true, false])
   func `a poisoned call whose error is ignored is not owed`(turns: [String], isReversed: Bool) throws {
     let branches = ["near: [{effect: pack}]", "far: [{call: depot, on_error: ignore}]"]

@@ -47,6 +47,50 @@ import Testing
     #expect(try run("diff old.yaml shop.yaml").status == 0 && folder.text("shop.yaml").contains("# Ours."))
   }
 
+  @Test func `an edit is not verified if a failure loses the scenario that declared it`() throws {
+    let design = """
+      nodes:
+        web: {kind: client, do: [{call: shop, retry: 2}]}
+        shop: {do: [{effect: mail}, {effect: charge}]}
+      scenarios:
+        crash: {faults: [{crash: shop, after: mail}], outcome: [DUP], effects: {mail: 2}}
+      expect: {once: [mail, charge]}
+      allow: [{rule: HW202, on: shop, because: known}]
+      """
+    try folder.write("shop.yaml", design)
+    let isVerified = try run("fix shop.yaml --entry 1 --apply 1").status == 0
+    #expect(try isVerified ? run("check shop.yaml").status == 0 : folder.text("shop.yaml") == design)
+  }
+
+  @Test func `a verified edit passes the baseline of its check`() throws {
+    let webhook = """
+      channels: {events: {product: stripe_webhooks}}
+      nodes:
+        stripe: {kind: client, do: [{publish: events}]}
+        portal:
+          trigger: events
+          concurrency: 8
+          do: [{do: [{call: stripe_api, timeout: 5s, retry: 1}, {write: subscription, key: event_id}], on_error: ignore}]
+        stripe_api: {kind: external, concurrency: 8, do: [{compute: lookup, takes: 100ms}]}
+      expect: {once: [subscription]}
+      """
+    try folder.write("shop.yaml", webhook)
+    _ = try run("check shop.yaml --write-baseline known.json")
+    var baseline = try #require(
+      JSONSerialization.jsonObject(with: Data(folder.text("known.json").utf8)) as? [String: Any])
+    baseline["known"] = (baseline["known"] as? [[String: Any]])?.filter { $0["subject"] as? String != "portal" }
+    try folder.write("known.json", String(decoding: JSONSerialization.data(withJSONObject: baseline), as: UTF8.self))
+    try #require(try run("check shop.yaml --baseline known.json").status == 1)
+    let isVerified = try run("fix shop.yaml --entry 1 --baseline known.json --apply 1").status == 0
+    #expect(
+      try isVerified ? run("check shop.yaml --baseline known.json").status == 0 : folder.text("shop.yaml") == webhook)
+  }
+
+  @Test func `where warnings fail the check, it says that the defaults of clients are not tried`() throws {
+    #expect(try run("fix shop.yaml --entry 1 --fail-on warning").output.contains("the defaults of real clients"))
+    #expect(try !run("fix shop.yaml --entry 1").output.contains("the defaults of real clients"))
+  }
+
   @Test(arguments: ["shop.yaml:5", ":5", "./shop.yaml:5:15"])
   func `a place names the entry that is there`(place: String) throws {
     #expect(try headline("--entry \(place)")?.hasPrefix("`charge`") == true)

@@ -168,7 +168,8 @@ struct FixCommand: ParsableCommand {
       return limit.allowsMore(with: runs) ? .goOn : .stop
     }
     let plan = EntrySearch.plan(
-      forEntry: number, in: check.report, of: loaded, check.options, request, crew: crew, pace: pace
+      for: check.report.numberedEntries[number - 1], in: check.report, of: loaded, check.options, request, crew: crew,
+      pace: pace
     ) { fix, plan in
       line.announce(page: FixText.preview(of: fix, in: plan, style: previewStyle))
     }

@@ -19,19 +19,30 @@ package struct EditReview: Sendable {
     of new: FailureComparison.Version, ending entry: ReportEntry, of old: FailureComparison.Version,
     _ options: RunOptions, failOn: Severity, pace: @escaping () -> Pace
   ) {
-    let others = old.check.numberedEntries.filter { $0.members.map(\.key) != entry.members.map(\.key) }
-    let open = new.check.problems.entries.flatMap(\.problems).filter(\.isOpen)
+    let others = old.check.numberedEntries.filter { !entry.isSame(as: $0) }
+    let open = new.check.problems.entries.flatMap(\.problems).filter {
+      $0.isOpen || $0.suppression == .declared && entry.lead.suppression == .declared
+    }
     let earlier = old.check.unmergedProblems
     remaining = open.filter { problem in
       entry.problems.contains { problem.isSameFinding(as: $0, among: earlier) }
         || entry.has(problem, besides: others.flatMap(\.problems))
     }
     added = new.check.statedProblems(from: failOn, beyond: old.check)
+    // An edit can end the run of a scenario, whose `outcome` then no longer declares the other runs of that failure.
+    let declared = (old.check.search?.violations ?? []).grouped(by: \.failure).filter { $0.allSatisfy(\.isDeclared) }
+    added += new.check.unmergedProblems.filter { problem in
+      guard problem.isOpen, case .violation(let violation) = problem.source else { return false }
+      return declared.contains { $0[0].failure == violation.failure }
+    }
     warnings = new.check.statedProblems(from: .warning, beyond: old.check).filter { $0.severity < failOn }
     guard let comparison = FailureComparison(from: old, to: new, .none, options, demandsLess: false) else { return }
     // A failure that takes the place of another is only `different` for `diff`, but it is a new error of `check`.
+    // So is a different way of a failure that a baseline lists.
+    let known = (old.check.search?.violations ?? []).filter(\.isKnown).map(\.failure)
     let changes = comparison.changes(pace: pace).filter { change in
-      change.kind == .worse || change.kind == .different && change.isNew && change.violation?.isDeclared == false
+      guard change.kind == .different, let violation = change.violation else { return change.kind == .worse }
+      return !violation.isDeclared && (change.isNew || known.contains(violation.failure))
     }
     let worse = changes.compactMap(\.violation) + comparison.worseningsOfUntriedWays(pace: pace)
     added += worse.compactMap { new.check.problem(showing: $0, in: new.design, options, pace: pace) }
@@ -89,10 +100,6 @@ extension ReportEntry {
     if problems.contains(where: { ($0.blame?.id ?? $0.predictedBlame) == blame.id }) { return true }
     return problems.contains(where: problem.hasLikeBlame) && !others.contains(where: problem.hasLikeBlame)
   }
-}
-
-extension ReportEntry.Member {
-  fileprivate var key: [Int] { [position, isPartedRun ? 1 : 0] }
 }
 
 extension Problem {

@@ -12,17 +12,24 @@ extension GraphReport {
   ///
   /// An imported design gets none: its steps are guesses, and its rules name the property to change.
   ///
-  /// - Parameter shortensCommands: whether each run drops the choices that it does not need, for a printed command.
+  /// - Parameters:
+  ///   - shortensCommands: whether each run drops the choices that it does not need, for a printed command.
+  ///   - includesDeclared: whether the failures that the file declares get one too. They still join no entry.
   public mutating func addBlames(
-    of loaded: LoadedGraph, _ options: RunOptions, shortensCommands: Bool = false, pace: @escaping () -> Pace
+    of loaded: LoadedGraph, _ options: RunOptions, shortensCommands: Bool = false, includesDeclared: Bool = false,
+    pace: @escaping () -> Pace
   ) {
     guard let graph = loaded.graph, !loaded.isImported, let violations = search?.violations else { return }
     let sites = BlameSites(graph, in: loaded)
     let deployment = Deployment(graph, logs: options.logs.deployed)
-    let open = violations.indices.filter { !violations[$0].isDeclared && !violations[$0].isKnown }
+    let unknown = violations.indices.filter { !violations[$0].isKnown }
+      .sorted { violations[$0].faults.count < violations[$1].faults.count }
+    // A blame can depend on those before it, so the declared ones come last.
+    let open = unknown.filter { !violations[$0].isDeclared }
+    let declared = unknown.filter { includesDeclared && violations[$0].isDeclared }
     var paths: [BlameRule.Path] = []
     var windows = CrashWindows()
-    for position in open.sorted(by: { violations[$0].faults.count < violations[$1].faults.count }) {
+    for position in open + declared {
       let violation = violations[position]
       guard let run = ShrunkFailure(violation, of: graph, deployment, options, pace: pace) else {
         guard pace() == .goOn else { return }
@@ -37,7 +44,7 @@ extension GraphReport {
       if shortensCommands { blame.run.choices = run.fewestChoices() }
       // A replay that was stopped looks like one that has failed.
       guard pace() == .goOn else { return }
-      windows.add(blame, of: run, sites)
+      if !violation.isDeclared { windows.add(blame, of: run, sites) }
       search?.violations[position].blame = blame
     }
     for position in open {

@@ -48,6 +48,11 @@ package struct ReportEntry: Sendable {
 
   package var hasNumber: Bool { lead.isOpen && lead.severity != .note }
 
+  /// Both must be entries of one report.
+  package func isSame(as other: ReportEntry) -> Bool {
+    members.elementsEqual(other.members) { ($0.position, $0.isPartedRun) == ($1.position, $1.isPartedRun) }
+  }
+
   /// The further places with the same mistake, each with the problem that is there.
   package var otherPlaces: [(span: SourceSpan, problem: Problem)] {
     let runs = problems.compactMap { problem in problem.blame?.span.map { (span: $0, problem: problem) } }

@@ -1,4 +1,5 @@
 import DesignRules
+import LabEngine
 public import ProgressGraph
 public import Results
 
@@ -60,6 +61,10 @@ public struct UsualRemedy: Sendable {
   private static func of(_ blame: Blame, against code: AnomalyCode) -> Self? {
     switch blame.id.kind {
     case .path where code == .dup || blame.condition == .faults: of(code, or: .allBut(againstFaults))
+    case .path where blame.run.distance != nil:
+      Self(
+        "keep a final state in a row, and refuse a request that comes again after it", see: ["row"],
+        [.transition, .conditionalWrite], or: .allBut(againstFaults))
     case .path:
       Self(
         "compensation: on this path, undo what is already done, or finish the work in another way",
@@ -86,7 +91,8 @@ public struct UsualRemedy: Sendable {
         keys + [.transaction, .transactional], or: .allBut(againstFaults + [.queue, .event, .retry, .undo]))
     case .weakLog:
       Self(
-        "a replicated log that syncs its writes, or a sweep that sends it again", see: ["log", "sweep"],
+        "a broker with several `replicas` that `sync` their writes, or a sweep that sends it again",
+        see: ["log", "sweep"],
         [.log, .sync, .sweep], or: .only([]))
     case .unconfirmed:
       Self(
@@ -138,7 +144,7 @@ public struct UsualRemedy: Sendable {
       "give the channel `dlq: true`, or the node `skip_poison: park`, so that one bad trigger does not block the rest. "
         + "Give every call and wait a `timeout` and every stored lock a `lease`, and make durable nodes `pinned`"
     case .parked:
-      "set `redrive` on the channel, or raise `max_deliveries` above the longest outage"
+      "give parked work an owner (`redrive`). If an outage has parked it, raise `max_deliveries` to outlast that"
     case .partial:
       "make the node `work: durable`, so that it resumes where it stopped, or put its steps into one `tx`"
     case .saga:

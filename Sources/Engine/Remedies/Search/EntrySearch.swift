@@ -15,8 +15,8 @@ package struct EntryRepair: Sendable {
     case rejected([Change], adding: [Problem])
   }
 
-  /// From 1, in `GraphReport.numberedEntries`.
-  package let number: Int
+  /// From 1, in `GraphReport.numberedEntries`; nil for a failure that the file declares.
+  package let number: Int?
   package let entry: ReportEntry
   package var obstacle: Obstacle?
   /// The searches of the edited design. Empty if there is no edit, or the search was stopped before their end.
@@ -24,6 +24,14 @@ package struct EntryRepair: Sendable {
   /// As in `EditReview`, for the edit that is offered.
   package var remaining: [Problem] = []
   package var warnings: [Problem] = []
+
+  /// True if there are edits that end the entry, but they bring another problem.
+  package var wouldAddProblem: Bool {
+    switch obstacle {
+    case .rejected?, .trials(.harm?)?, .trials(.finding?)?: true
+    case .trials?, nil: false
+    }
+  }
 }
 
 /// Searches for the edits that end one entry of a check, and leave the others no worse
@@ -48,12 +56,12 @@ package final class EntrySearch {
   /// The plan has one fix if its edits end the entry, and a partial one if they end a part of it or were not checked.
   ///
   /// - Parameters:
-  ///   - number: of an entry in `report.numberedEntries`, from 1.
+  ///   - entry: one of `report`.
   ///   - report: a check under `options`, with its blames, whose violations have their ways.
   ///   - pace: called from any worker with the number of runs so far.
   ///   - onTrial: called with the edits that have passed the trials and the plan so far, before their check.
   package static func plan(
-    forEntry number: Int, in report: GraphReport, of loaded: LoadedGraph, _ options: CheckOptions,
+    for entry: ReportEntry, in report: GraphReport, of loaded: LoadedGraph, _ options: CheckOptions,
     _ request: FixRequest, crew: any Crew = OneByOne(), pace: @escaping @Sendable (Int) -> Pace = { _ in .goOn },
     onTrial: (Fix, FixPlan) -> Void = { _, _ in }
   ) -> FixPlan {
@@ -65,7 +73,8 @@ package final class EntrySearch {
     plan.verdict = report.verdict(failOn: request.failOn)
     plan.checkedRuns = report.runs
     plan.coupling = CouplingFacts(original.graph)
-    let repair = EntryRepair(number: number, entry: report.numberedEntries[number - 1])
+    let position = report.numberedEntries.firstIndex(where: entry.isSame)
+    let repair = EntryRepair(number: position.map { $0 + 1 }, entry: entry)
     plan.defects = AcceptanceCriteria().defects(among: repair.entry.problems, in: report)
     plan.remaining = plan.defects
     let search = EntrySearch(for: repair, in: report, of: original, options, plan: plan, crew: crew, pace: pace)

@@ -1,18 +1,18 @@
 import Checking
 import Primitives
-import Remedies
+package import Remedies
 import Results
 import Text
 
 /// What `headway fix --entry` says around its edit: the entry, what was checked, and what is left to do by hand.
-struct EntryRepairWords {
+package struct EntryRepairWords {
   private let repair: EntryRepair
   private let plan: FixPlan
 
   /// Of problems or edits.
   private static let mostListed = 3
 
-  init(_ repair: EntryRepair, of plan: FixPlan) {
+  package init(_ repair: EntryRepair, of plan: FixPlan) {
     self.repair = repair
     self.plan = plan
   }
@@ -21,7 +21,8 @@ struct EntryRepairWords {
     let lead = repair.entry.lead
     var excerpt = Excerpt(
       severity: lead.severity, code: lead.code, message: lead.title, file: lead.file, span: lead.span, notes: [])
-    excerpt.remark = ([""] + repair.entry.placeWords).joined(separator: "; ") + " (#\(repair.number))"
+    excerpt.remark = ([""] + repair.entry.placeWords).joined(separator: "; ")
+    if let number = repair.number { excerpt.remark += " (#\(number))" }
     excerpt.hasMarks = false
     excerpt.write(to: &text)
     let because = obstacle.map { ": \($0)" } ?? ""
@@ -58,6 +59,12 @@ struct EntryRepairWords {
   }
 
   var notChecked: [String] {
+    let failsOnDefaults = plan.request.failOn <= .warning && !plan.offers.isEmpty
+    return runsNotChecked
+      + (failsOnDefaults ? ["the defaults of real clients, which `check` tries once it passes"] : [])
+  }
+
+  private var runsNotChecked: [String] {
     if plan.partial?.isChecked == false { return ["other faults and races, under which it may add an error"] }
     guard !plan.offers.isEmpty else { return [] }
     guard let search = repair.searches.last else { return ["faults and races, under which it may add an error"] }
@@ -68,7 +75,7 @@ struct EntryRepairWords {
   }
 
   /// Why no edit ends all of the entry; nil if one does, or the reason is not known.
-  var obstacle: String? {
+  package var obstacle: String? {
     switch repair.obstacle {
     case nil, .trials(nil): return nil
     case .trials(.budget?): return "the trials reached their fixed limit"

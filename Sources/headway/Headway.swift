@@ -11,7 +11,7 @@ struct Headway: ParsableCommand {
     discussion: """
       EXAMPLES:
         headway                                  a gallery of designs to open, on a terminal
-        headway learn 1                          the first lesson
+        headway learn 1.1                        the first lesson
         headway init                             writes first.yaml, a design to start from
         headway lab shop.yaml                    step through a run, and inject faults
         headway check shop.yaml                  every single fault; also folders and templates

@@ -71,11 +71,11 @@ import Testing
     #expect(try !learn("--list").contains("yours"))
   }
 
-  @Test func `a design may end in yml, and the list has the numbers of lessons`() throws {
+  @Test func `a design may end in yml, and the list has the positions of lessons`() throws {
     let lesson = "\(Self.team)/lesson.yaml"
     try home.write("\(Self.team)/other.yml", home.text("\(Self.team)/charge-once.yaml"))
     try home.write(lesson, home.text(lesson).replacing("charge-once.yaml", with: "other.yml"))
     #expect(try learn(Self.team).contains("other.yml"))
-    #expect(try learn("--list").contains("\n 8      topics-order-poison"))
+    #expect(try learn("--list").contains("\n2.4       topics-order-poison"))
   }
 }

@@ -54,9 +54,12 @@ struct GalleryShelves {
   }
 
   /// - Parameter lessons: the parts of the course.
-  init(library: String?, lessons: [(title: String, paths: [String])] = [], folder: String? = nil) {
-    for (title, paths) in lessons {
-      entries += paths.map { GalleryEntry(.lessons, path: $0, folder: title, name: GraphPaths.name(of: $0)) }
+  init(library: String?, lessons: [LessonFolder.Part] = [], folder: String? = nil) {
+    for (title, places) in lessons {
+      for place in places {
+        entries.append(GalleryEntry(.lessons, path: place.path, folder: title, name: GraphPaths.name(of: place.path)))
+        entries[entries.count - 1].position = place.position
+      }
     }
     for kind in BenchKind.allCases {
       entries.append(GalleryEntry(.logs, path: LogOpening.path(of: kind), folder: "", name: kind.rawValue))

@@ -5,24 +5,23 @@ import Text
 
 /// The lessons with how far somebody is, in the order of the course.
 enum CourseText {
-  typealias Part = (title: String, lessons: [Lesson])
+  typealias Part = (title: String, lessons: [(position: String, lesson: Lesson)])
 
   /// Only the next lesson has its summary.
   static func bytes(_ parts: [Part], _ records: [LessonRecord], width: Int) -> [UInt8] {
-    let all = parts.flatMap(\.lessons)
+    let all = parts.flatMap(\.lessons).map(\.lesson)
     let nameWidth = (all.map(\.id.count).max() ?? 0) + 2
     var lines: [String] = []
     for (title, lessons) in parts {
-      lines.append("\(title), \(lessons.reduce(0) { $0 + $1.minutes }) min")
-      for lesson in lessons {
+      lines.append("\(title), \(lessons.reduce(0) { $0 + $1.lesson.minutes }) min")
+      for (position, lesson) in lessons {
         let standing = Standing(in: lesson, records)
-        let number = lesson.number.map { ($0 < 10 ? " " : "") + String($0) } ?? ""
-        let head =
-          number.padded(to: 3) + standing.text.padded(to: 5) + lesson.id.padded(to: nameWidth)
-          + (lesson.minutes < 10 ? " " : "") + "\(lesson.minutes) min  "
-        let indent = head.count + 30 <= width ? head.count : 9
+        let name = position.padded(to: 5) + standing.text.padded(to: 5) + lesson.id
+        let head = name.padded(to: 10 + nameWidth) + (lesson.minutes < 10 ? " " : "") + "\(lesson.minutes) min  "
+        let alone = head.count - 2 <= width ? String(head.dropLast(2)) : name
+        let indent = head.count + 30 <= width ? head.count : 11
         let rest = wrapped(topic(of: lesson, records), to: max(10, width - indent))
-        lines.append(indent == head.count ? head + (rest.first ?? "") : String(head.dropLast(2)))
+        lines.append(indent == head.count ? head + (rest.first ?? "") : alone)
         lines += rest.dropFirst(indent == head.count ? 1 : 0).map { "".padded(to: indent) + $0 }
       }
       lines.append("")
@@ -47,12 +46,13 @@ enum CourseText {
     writer.object { writer in
       writer.field("schema", "headway.lessons/1")
       writer.list("lessons", parts.flatMap { part in part.lessons.map { (part.title, $0) } }) { writer, entry in
-        let (part, lesson) = entry
+        let (part, (position, lesson)) = entry
         let record = records.first { $0.id == lesson.id }
         writer.field("id", lesson.id)
         writer.field("title", lesson.title)
         writer.field("done", record?.isDone ?? false)
         writer.field("number", lesson.number)
+        writer.field("position", position)
         writer.field("summary", lesson.summary)
         writer.field("minutes", lesson.minutes)
         writer.field("steps", lesson.steps.count)

@@ -15,17 +15,17 @@ struct LearnCommand: ParsableCommand {
     discussion: """
       EXAMPLES:
         headway learn                                the lessons and your progress
-        headway learn 1                              start, or continue where you left off
+        headway learn 1.1                            start, or continue where you left off
         headway learn break-it --plain               the same as lines of text, without a screen
         headway learn charge-once                    a challenge: find a design of your own
-        headway learn 2 --hint
+        headway learn 1.2 --hint
         headway learn --new 'Idempotency keys'       your own lesson (docs/writing-lessons.md)
         headway learn --check Tutorials/02-break-it  verifies that a lesson works
 
       Your progress is saved: leave whenever you like, and come back to the same run and step.
       """)
 
-  @Argument(help: ArgumentHelp("A lesson by its number or name, or a folder with one.", valueName: "lesson"))
+  @Argument(help: ArgumentHelp("A lesson by its position or name, or a folder with one.", valueName: "lesson"))
   var lesson: String?
 
   @Flag(help: "List the lessons; the same as naming none.")
@@ -140,7 +140,9 @@ struct LearnCommand: ParsableCommand {
 
   private func tellCourse() throws {
     let records = progress()?.records() ?? []
-    let lessons = try LessonFolder.parts().map { CourseText.Part($0.title, try $0.paths.map(LessonFolder.read)) }
+    let lessons = try LessonFolder.parts().map { part in
+      CourseText.Part(part.title, try part.places.map { ($0.position, try LessonFolder.read($0.path)) })
+    }
     if format == .json { return try Console.output(CourseText.json(lessons, records)) }
     guard !lessons.isEmpty else { throw CommandFailure.cannot(LessonFolder.noCourse) }
     try Console.output(CourseText.bytes(lessons, records, width: Console.style(of: 1, colour: .auto).width))

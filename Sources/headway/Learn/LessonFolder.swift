@@ -4,26 +4,38 @@ import Text
 
 /// Where lessons lie: each is a folder of its own with a `lesson.yaml`.
 enum LessonFolder {
+  /// A lesson of the course.
+  struct Place {
+    /// Such as `1.6`.
+    let position: String
+    let path: String
+  }
+  typealias Part = (title: String, places: [Place])
+
   private static let sizeLimit = 1 << 20
   static let noCourse =
     "no lessons were found beside the library; unset HEADWAY_LIBRARY, or set it to a folder `Graphs` beside `Tutorials`"
 
   /// The lessons that come with the program, in the order of the course; beside the designs of the library.
-  static func course() throws(CommandFailure) -> [String] { try parts().flatMap(\.paths) }
+  static func course() throws(CommandFailure) -> [String] { try parts().flatMap(\.places).map(\.path) }
 
-  static func parts() throws(CommandFailure) -> [(title: String, paths: [String])] {
+  static func parts() throws(CommandFailure) -> [Part] {
     guard let real = GraphPaths.real(try GraphLibrary.folder()) else { return [] }
     let root = real.split(separator: "/").dropLast().map { "/" + $0 }.joined() + "/Tutorials"
     let names = (try? GraphPaths.entries(of: root)) ?? []
     let folders = names.sorted().filter { GraphPaths.exists("\(root)/\($0)/\(Lesson.fileName)") }
     let outline = (try? InputFile.read("\(root)/\(CoursePart.fileName)", limit: sizeLimit)) ?? []
-    return CoursePart.parts(of: folders, outline: outline).map { ($0.title, $0.folders.map { "\(root)/\($0)" }) }
+    return CoursePart.parts(of: folders, outline: outline).map { part in
+      (part.title, part.folders.map { Place(position: part.position(of: $0), path: "\(root)/\($0)") })
+    }
   }
 
-  /// The folder of a lesson that somebody names by its number or its name, or by the folder itself.
+  /// The folder of a lesson that somebody names by its position, number or name, or by the folder itself.
   static func find(_ wanted: String) throws(CommandFailure) -> String {
     if GraphPaths.exists("\(wanted)/\(Lesson.fileName)") { return wanted }
-    let folders = try course()
+    let places = try parts().flatMap(\.places)
+    if let place = places.first(where: { $0.position == wanted }) { return place.path }
+    let folders = places.map(\.path)
     let names = folders.map { Lesson.name(ofFolder: GraphPaths.name(of: $0)) }
     if let position = names.firstIndex(where: { $0.id == wanted }) { return folders[position] }
     if let number = Int(wanted), let position = names.firstIndex(where: { $0.number == number }) {

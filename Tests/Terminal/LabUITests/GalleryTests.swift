@@ -38,7 +38,8 @@ import Testing
 
   /// Method: the lessons are behind one choice, each with its progress, and are found by what they are about.
   @Test func lessonsAreListedWithTheirStanding() throws {
-    let shelves = (1...3).map { GalleryEntry(.lessons, path: "\($0)", folder: "", name: "0\($0)-x") }
+    var shelves = (1...3).map { GalleryEntry(.lessons, path: "\($0)", folder: "", name: "0\($0)-x") }
+    for index in shelves.indices { shelves[index].position = "1.\(index + 1)" }
     let design = GalleryEntry(.library, path: "a.yaml", folder: "", name: "a")
     var state = GalleryState(entries: shelves + [design], folders: [], glyphs: .unicode, width: 100, height: 30)
     let lesson = try Teaching.lesson()
@@ -48,7 +49,7 @@ import Testing
     state.fill(3, with: Lab.load(Array(Self.outbox.utf8), file: "a.yaml"))
     #expect(state.text.contains("next: Break it (1 of 3 done)"))
     #expect(press([.enter], on: &state).isEmpty)
-    for part in ["2 done Break it", "2 2/4  Break it", "2      Break it"] {
+    for part in ["1.1  done Break it", "1.2  2/4  Break it", "1.3       Break it"] {
       #expect(state.text.contains(part), "\(part) is not in\n\(state.text)")
     }
     #expect(press([.enter], on: &state) == [.open(1)])

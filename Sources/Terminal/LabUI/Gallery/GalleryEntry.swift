@@ -39,6 +39,8 @@ public struct GalleryEntry: Sendable {
   /// The file's name without its ending.
   private let fileName: String
   public var content = Content.unread
+  /// Of a lesson in the course, such as `1.6`; empty for everything else.
+  public var position = ""
 
   public init(_ shelf: Shelf, path: String, folder: String, name: String) {
     self.shelf = shelf

@@ -71,9 +71,8 @@ struct GalleryRows {
       if !isResult { addHeadings(from: last, to: entry, state) }
       var margin = StyledLine(isResult ? "" : "  ")
       var name = isResult ? entry.title : entry.name
-      if case .lesson(let lesson, let standing, _) = entry.content {
-        let number = lesson.number.map { "\($0) " } ?? ""
-        margin = StyledLine(Self.filled("", to: 3 - number.count) + number, Style(.muted))
+      if let standing = entry.standing {
+        margin = StyledLine(Self.filled(entry.position + " ", to: 5), Style(.muted))
         margin.append(Self.filled(standing.text + " ", to: 5), Style(standing == .done ? .good : .accent))
         if width < 64 { name = entry.shortName }
       }

@@ -32,6 +32,19 @@ import Testing
     }
   }
 
+  @Test func `help lists about thirty keys, and the others still work in it`() throws {
+    var state = try Checkout.state(width: 160, height: 48)
+    let listed = state.help().items.filter { !$0.isHeading }
+    #expect((20...35).contains(listed.count) && listed.contains { $0.keyName == ":" })
+    #expect(!listed.contains { $0.keyName == "t" })
+    _ = Checkout.press("?t", on: &state)
+    guard case .prompt(let prompt)? = state.layers.last else {
+      Issue.record("no prompt is open")
+      return
+    }
+    #expect(prompt.purpose == .goToStep)
+  }
+
   /// Method: one action gets another key; the bar, the help, the pane's title and the words on the screen say so.
   @Test func aNewKeyIsSaidEverywhere() throws {
     var settings = Settings()

@@ -124,6 +124,6 @@ import Testing
     _ = Checkout.press("?", on: &state)
     #expect(state.text.contains("One step forward"))
     _ = Checkout.press([.end], on: &state)
-    #expect(state.text.contains("Quit at once"))
+    #expect(state.text.contains("Find a command by its name"))
   }
 }

@@ -159,7 +159,7 @@ public struct KeyMap: Sendable {
 
   private static let program: [Binding] = [
     Binding(.palette, [.character(":"), .control("p")], "commands", "Find a command by its name"),
-    Binding(.help, [.character("?"), .function(1)], "help", "List the keys that work now; Enter runs one"),
+    Binding(.help, [.character("?"), .function(1)], "help", "List the main keys that work now; Enter runs one"),
     Binding(.lesson, [.character("T")], "lesson", "Focus the lesson: answers, hints, next step"),
     Binding(.settings, [.character("P")], "settings", "Choose colours, characters, mouse and speed, and save them"),
     Binding(.export, [.character("x")], "export", "Save the design, this run or a pane to a file, or share it"),

@@ -4,39 +4,17 @@ import Text
 
 /// The menus that are made from the state, all but the one of faults.
 extension AppState {
-  /// What people want, and for each the actions in the order of their use. The rest is about the view and the program.
+  /// What people want, each with the actions that they need most. The palette has all others.
   private static let purposes: [(title: String, actions: [Action])] = [
-    (
-      "Move",
-      [
-        .playPause, .stepForward, .stepBack, .nextNotable, .tip, .firstStep, .previousNotable, .nextChange,
-        .previousChange,
-        .goToStep, .faster, .slower, .bookmark, .bookmarks, .viewBack, .viewForward,
-      ]
-    ),
-    (
-      "Break",
-      [
-        .faultMenu, .crashNow, .faultList, .scenarioMenu, .undo, .redo, .branchMenu, .lastBranch, .nextMessage,
-        .decide, .inputMenu, .chooseNext,
-      ]
-    ),
-    (
-      "Understand",
-      [
-        .lesson, .explain, .check, .sideBySide, .compareEdge, .compare, .overlay, .matrix, .watch, .find, .findNext,
-        .findPrevious,
-        .showMatches, .shrink, .load, .restoreRule, .boundaries,
-      ]
-    ),
-    ("Share", [.export, .copy, .quitKeepingScreen]),
+    ("Move", [.playPause, .stepForward, .stepBack, .nextNotable, .previousNotable, .nextChange, .firstStep, .tip]),
+    ("Break", [.faultMenu, .crashNow, .faultList, .decide, .undo]),
+    ("Understand", [.lesson, .explain, .check, .nextView, .sideBySide, .focusProgress, .focusLog, .find]),
+    ("Change and share", [.whatIf, .compareEdge, .editSource, .export, .copy]),
+    ("Program", [.nextPane, .enlargePane, .palette, .close]),
   ]
 
   /// What works now, by purpose and in columns. Enter or the key itself runs it.
   func help() -> Menu {
-    let rest = keys.bindings.map(\.action).filter { action in
-      action != .help && !Self.purposes.contains { $0.actions.contains(action) }
-    }
     let now = hints.filter { $0.action != .help }
     let first = now.compactMap { action, hint -> Menu.Item? in
       var line = keys.binding(of: action).map(item)
@@ -44,14 +22,15 @@ extension AppState {
       line?.detail = hint.name
       return line
     }
-    let others = (Self.purposes + [("View and program", rest)]).flatMap { title, actions -> [Menu.Item] in
+    let others = Self.purposes.flatMap { title, actions -> [Menu.Item] in
       let working = actions.filter { refusal(of: $0) == nil && !now.map(\.action).contains($0) }.compactMap(
         keys.binding
       ).map(item)
       return working.isEmpty ? [] : [.heading(title)] + working
     }
     let items = [.heading("Now")] + first + [.heading("Marks")] + (logMarkLegend ?? markLegend) + others
-    var menu = Menu(title: "Keys that work now", items: items, cursor: 1)
+    var menu = Menu(title: "Keys that work now; \(keys.keyName(of: .palette)) has more", items: items, cursor: 1)
+    menu.hiddenItems = keys.bindings.filter { $0.action != .help && refusal(of: $0.action) == nil }.map(item)
     menu.hasColumns = true
     // The border and the footer take four cells each way.
     func layout(of menu: Menu) -> (columns: Int, fits: Bool) {

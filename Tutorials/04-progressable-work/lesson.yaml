@@ -29,21 +29,18 @@ steps:
   - say: |
       With `work: idempotent`, every effect carries the ID of its request, and the
       receiver ignores an ID that it has seen.
-
-      Make this edit in the lab's editor: <whatIf>, `o` (options), `3`, `4`
-      (`work`). Type `idempotent`, Enter, Esc. It counts without writing the file.
-    task: Make `billing` idempotent, and crash it as before (<nextNotable> <nextNotable> <faultMenu> <crash> <tip>).
+    task: Apply the edit (`A`), and crash `billing` as before (<nextNotable> <nextNotable> <faultMenu> <crash> <tip>).
     edit: recognised.yaml
     begin: [run calm, go start, select billing]
     goal: struck(crash, billing) and orders.delivered >= 2 and times(charge) = 1 and times(parcel) = 1
     dead_end:
       when: struck(any, billing) and ended
-      say: Make the edit first, then crash `billing` for 1s at `performs charge`.
+      say: Apply the edit first, then crash `billing` for 1s at `performs charge`.
       way: [until times(charge) = 1, "fault {crash: billing}", go end]
     hints:
-      - <whatIf> edits the selected box. There, `u` takes an edit back.
+      - Apply the edit first. The run then starts over.
       - Then stop at the charge, and crash `billing` for a second.
-      - Press <whatIf> `o` `3` `4`, type `idempotent`, Enter, Esc. Then <nextNotable> twice, <faultMenu>, <crash>, <tip>.
+      - Apply the edit. Then <nextNotable> twice, <faultMenu>, <crash>, <tip>.
     solution: [apply, select billing, until times(charge) = 1, "fault {crash: billing}", go end]
     done: |
       The second attempt `detects a duplicate` at the charge, and continues with
@@ -83,19 +80,20 @@ steps:
       Paid, and never sent. `billing` is safe to retry, but nothing retries it.
       Idempotency alone does not finish the work.
   - say: |
-      One gap is left: if `shop` sends again, the copy has a new ID. Only the
-      order ID is the same in both, so make it the key.
+      One gap is left: if `shop` sends again, the copy has a new ID. Only a key,
+      such as the order ID, is the same in both.
 
-      Press <whatIf> `o` `3` `5` (`ack`), type `after`, Enter. Press `k` `1`, type
-      `order_id`, Enter, and the same with `k` `2`. Esc closes the editor.
-    task: "Restore `ack: after`, give both effects a key, and check (<check>)."
+      Let the lab repair the design. After a check, `1` opens the story of the
+      first problem, and <left> and <right> move through it. <open> shows the same
+      run with a fix, and <open> again writes that.
+    task: Until none is left, check (<check>), open a problem (`1`), fix it (<open> <open>).
     edit: with-keys.yaml
     begin: [run calm, go start, select billing]
     goal: checked and found(DUP) = 0 and found(LOST) = 0 and lint(HW102) = 0
     hints:
-      - In the editor (<whatIf>), `o` has every option of `billing`, and `k` sets a key.
+      - The first story shows that `billing` acknowledges before its work.
       - <check> tries all faults. Work that is done twice still lacks its key.
-      - Make the three edits, or apply them with `A`. Then press <check>.
+      - Press <check>, `1`, <open>, <open> for each problem, or apply the edit with `A`. Then press <check>.
     solution: [apply, check]
     done: |
       More than sixty ways to break it, and always one charge and one parcel, or

@@ -17,7 +17,7 @@ steps:
     view: log
     begin: [run calm, go start, select orders]
     goal: committed(orders) >= 1 and viewed(log)
-    ask: At which step does `shop` learn that the queue has its order?
+    ask: A lane shows when a message leaves. Step on; at which step does the acknowledgement reach `shop`?
     choices:
       - wrong: step 6
         because: One disk has the order then, and that is no majority.

@@ -85,15 +85,12 @@ public struct OutageRanking: Sendable {
   }
 
   private static func words(for sufferers: [Sufferer]) -> String {
-    let groups = sufferers.grouped { one -> [Impact?] in
-      one.before != nil && one.worst.isDownstream ? [] : [one.before, one.impact]
-    }
-    return groups.map { group in
+    sufferers.grouped { [$0.before, $0.impact] }.map { group in
       let (first, count) = (group[0], group.count)
-      let who = first.worst.isDownstream ? "\(count)" : enumerated(group.map(\.name), limit: mostNames)
+      let isCounted = first.before == nil && first.worst.isDownstream
+      let who = isCounted ? "\(count)" : enumerated(group.map(\.name), limit: mostNames)
       let now = first.impact.words(count: count)
       guard let before = first.before else { return "\(who) \(now)" }
-      if first.worst.isDownstream { return "\(counted(count, "change")) downstream" }
       if first.impact == .unaffected { return "\(who) no longer \(before.words(count: count))" }
       return "\(who) now \(now)" + (before == .unaffected ? "" : " (before: \(before.words(count: count)))")
     }

@@ -126,12 +126,17 @@ public struct CausalChain: Equatable, Sendable {
 
   /// How one request gets through the faults of a run.
   ///
-  /// - Parameter subject: the effect or node whose protection matters most.
-  public init(through run: [TraceEvent], about subject: String?, request: UInt64? = nil) {
+  /// - Parameters:
+  ///   - subject: the effect or node whose protection matters most.
+  ///   - strikes: the faults that the run's end needs, as `AnomalyOrigin.necessaryFaults`.
+  public init(
+    through run: [TraceEvent], about subject: String?, request: UInt64? = nil,
+    needing strikes: [AnomalyOrigin.Strike]? = nil
+  ) {
     trace = run
     let events = SurvivalEvents(in: run, about: subject, request: request)
     root = events.root
-    var faults = faultLinks()
+    var faults = faultLinks(strikes)
     // A long list of faults must leave room for what the work did about them.
     for position in faults.indices.dropFirst(2) { faults[position].rank = .context }
     keep(faults + events.links)

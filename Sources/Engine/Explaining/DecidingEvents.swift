@@ -16,6 +16,8 @@ struct DecidingEvents {
   private let ancestors: [Int]
   /// Nil if the anomaly consists of events that happened.
   private let unfinished: UnfinishedWork?
+  /// The refused writes, and the reads after which work has ended early. One stands for its repetitions.
+  private var guards: [Int] = []
 
   private var trace: [TraceEvent] { graph.trace }
   private var reason: AnomalyReason? { anomaly.account?.reason }
@@ -30,6 +32,7 @@ struct DecidingEvents {
     unfinished = lacksWork ? UnfinishedWork(behind: anomaly, of: roots, in: graph) : nil
     let ends = [events.last, events.rival].compactMap { $0 } + events.standing + (unfinished?.ends ?? [])
     ancestors = graph.ancestors(of: ends).filter { $0 != events.last }
+    guards = findGuards()
   }
 
   var links: [Link] {
@@ -77,7 +80,10 @@ struct DecidingEvents {
     let changes = events.standing.indices.filter {
       $0 == 0 || Series(trace[events.standing[$0]]) != Series(trace[events.standing[$0 - 1]])
     }.map { events.standing[$0] }
-    let shown = reason == .rowCycles ? changes.prefix(3) : changes.suffix(isAboutRow ? 4 : 1)
+    // Where something has turned the work from its path, the usual changes of a status before that are no news.
+    let isDiverted = hasFault || !guards.isEmpty
+    let latest = changes.grouped { trace[$0].subject }.compactMap(\.last).sorted()
+    let shown = reason == .rowCycles ? changes.prefix(3) : (isDiverted ? latest : changes).suffix(isAboutRow ? 4 : 1)
     let standing = shown.map { Link(position: graph.origin(ofWrite: $0), rank: isAboutRow ? .cause : .standingEffect) }
     let start = ancestors.first { trace[$0].isOne(of: .started) && trace[$0].root == anomaly.origin?.root }
     return [events.rival.map(graph.origin), anomaly.code == .ooo ? start : nil].compactMap {
@@ -118,30 +124,51 @@ struct DecidingEvents {
     }
   }
 
-  /// The reads on which the anomaly's events rest, the guards that turned work away, and the writes that decided them.
+  /// The guards that turned work away, the reads on which the anomaly's events rest, and the writes that decided them.
   private var rowAccesses: [Link] {
-    let actions =
-      [events.last, events.rival].compactMap { $0 } + (anomaly.code == .state ? events.standing.suffix(2) : [])
-    var reads = actions.compactMap { action in
-      graph.ancestors(of: [action], isDirect: true).last { trace[$0].readsRow || trace[$0].isOne(of: .scanned) }
-    }
+    var reads = [events.last, events.rival].compactMap { $0.flatMap(lastRead) }
     // If the second attempt began after the first had acted, what the first read does not matter.
     if let rival = events.rival, let read = reads.first, read > rival { reads = [read] }
-    let refusals = ancestors.filter { position in
-      isUnfinished(position)
-        && (trace[position].isOne(of: .writeRefused)
-          || trace[position].readsRow && graph.next(after: position)?.verb == .stopped)
+    if anomaly.code == .state {
+      let isDiverted = hasFault || !guards.isEmpty
+      reads += events.standing.suffix(2).compactMap { action in
+        lastRead(before: action).flatMap { !isDiverted || isOvertaken($0, before: action) ? $0 : nil }
+      }
     }
-    let guards = links(refusals).map { $0.position }
+    // The request has checked the row earlier, and another has changed it since.
+    let checks = guards.filter { trace[$0].isOne(of: .writeRefused) }.compactMap { refusal in
+      lastRead(before: refusal, ofSameRow: true).flatMap { isOvertaken($0, before: refusal) ? $0 : nil }
+    }
     let overtaking = ancestors.filter { write in
-      trace[write].writesRow
-        && reads.contains {
-          $0 < write && trace[$0].isAbout(sameAs: trace[write]) && trace[$0].owner != trace[write].owner
-        }
-        && trace[write].step != events.last.map { trace[$0].step }
+      reads.contains { $0 < write && overtakes(write, $0) } && trace[write].step != events.last.map { trace[$0].step }
     }
     let writes = guards.compactMap { graph.parents[$0].dependency } + overtaking.prefix(anomaly.code == .dup ? 0 : 2)
-    return (reads + guards + writes).map { Link(position: $0, rank: .cause) }
+    return (guards + checks + reads + writes).map { Link(position: $0, rank: .cause) }
+  }
+
+  private func lastRead(before action: Int) -> Int? { lastRead(before: action, ofSameRow: false) }
+
+  private func lastRead(before action: Int, ofSameRow: Bool) -> Int? {
+    graph.ancestors(of: [action], isDirect: true).last {
+      (trace[$0].readsRow || trace[$0].isOne(of: .scanned)) && (!ofSameRow || trace[$0].isAbout(sameAs: trace[action]))
+    }
+  }
+
+  private func overtakes(_ write: Int, _ read: Int) -> Bool {
+    trace[write].writesRow && trace[write].isAbout(sameAs: trace[read]) && trace[write].owner != trace[read].owner
+  }
+
+  private func isOvertaken(_ read: Int, before action: Int) -> Bool { (read..<action).contains { overtakes($0, read) } }
+
+  private func findGuards() -> [Int] {
+    // Each test of a repeat scans the trace, and a poller reads thousands of times.
+    let lastReads = unfinished == nil ? [] : ancestors.filter { trace[$0].readsRow }.suffix(16)
+    let refusals = ancestors.filter { position in
+      guard trace[position].readsRow else { return trace[position].isOne(of: .writeRefused) && isUnfinished(position) }
+      guard graph.next(after: position)?.verb != .stopped else { return isUnfinished(position) }
+      return lastReads.contains(position) && trace.isIdleRepeat(read: position)
+    }
+    return links(refusals).map(\.position)
   }
 
   // MARK: Decisions
@@ -157,7 +184,9 @@ struct DecidingEvents {
     let candidates = ancestors.grouped { Series(trace[$0]) }.flatMap {
       $0.count > 16 ? Array($0.prefix(8) + $0.suffix(8)) : $0
     }.sorted()
-    let choices = ancestors.filter(isDecidingChoice).suffix(2)
+    // A fault or a refused write already says why the effect is missing.
+    let isExplained = hasFault || guards.contains { trace[$0].isOne(of: .writeRefused) }
+    let choices = ancestors.filter { isDecidingChoice($0, isExplained: isExplained) }.suffix(2)
     let heldLock = ancestors.last { reason == .lockHeld && trace[$0].isOne(of: .locked) }
     return links(candidates.filter(decides) + runs.compactMap { $0.dropFirst().first } + [heldLock].compactMap { $0 })
       + links(Array(choices), rank: .context) + slowAttempt
@@ -214,12 +243,12 @@ struct DecidingEvents {
         ?? trace[position...].contains { $0.links.interrupted.contains(work) }
   }
 
-  /// A branch that declines the work, or that lacks the effect which no fault has prevented.
-  private func isDecidingChoice(_ position: Int) -> Bool {
+  /// A branch that declines the work, or that lacks the effect which nothing else has prevented.
+  private func isDecidingChoice(_ position: Int, isExplained: Bool) -> Bool {
     guard unfinished != nil, trace[position].isOne(of: .chose) else { return false }
     let rest = graph.rest(after: position).prefix { !$0.isOne(of: .chose) }
     return rest.contains { $0.detail == .failure(.terminal) || $0.isOne(of: .stopped) }
-      || !hasFault && !rest.contains { anomaly.account?.effects.contains($0.object) == true }
+      || !isExplained && !rest.contains { anomaly.account?.effects.contains($0.object) == true }
   }
 
   private var slowAttempt: [Link] {

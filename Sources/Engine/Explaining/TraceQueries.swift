@@ -26,6 +26,20 @@ extension [TraceEvent] {
     }
   }
 
+  /// True if an earlier attempt at the same work has written this row, and this one does nothing after reading it.
+  package func isIdleRepeat(read position: Int) -> Bool {
+    let read = self[position]
+    guard read.readsRow, read.links.work != nil else { return false }
+    let hasWritten = self[..<position].contains {
+      $0.links.work == read.links.work && $0.writesRow && $0.isAbout(sameAs: read)
+        && $0.owner?.attempt != read.owner?.attempt
+    }
+    return hasWritten
+      && !self[position...].contains {
+        $0.owner?.attempt == read.owner?.attempt && ($0.changesState || $0.isOne(of: .called, .sentUnconfirmed))
+      }
+  }
+
   /// The name of a request, such as `web-1`.
   package func name(ofRequest root: UInt64?) -> String? { first { $0.root == root && $0.namesRequest }?.key }
 

@@ -64,7 +64,7 @@ public enum LogPart: CaseIterable, Sendable {
     switch self {
     case .uses: "uses the log"
     case .orders: "orders"
-    case .ordersAndStores: "orders and stores"
+    case .ordersAndStores: "replicas"
     case .stores: "stores"
     case .keepsMetadata: "keeps metadata"
     }

@@ -1,8 +1,8 @@
 import Screen
 
-/// One line of the design in a box: a step, or a note on the step above it.
+/// One line of the design in a box: a step, a note on the step above it, or the name of a handler.
 public struct BoxLine: Hashable, Sendable {
-  public enum Role: Sendable { case step, note, warning }
+  public enum Role: Sendable { case step, note, warning, heading }
 
   /// The cells in front of every line, for the mark of its step.
   public static let gutter = 2
@@ -17,7 +17,7 @@ public struct BoxLine: Hashable, Sendable {
   var policy = ""
   /// Of a call in a small box: without the space behind the arrow.
   var shortText: String?
-  /// On the lines of a row: the cells that its state can need during a run.
+  /// The cells that the state of a row, or a step with its numbers, can need during a run.
   var reservedWidth = 0
 
   /// The line for a box that is narrower than its text. The figures of a timeout and of retries are never what is cut.
@@ -47,6 +47,7 @@ extension Detail {
     guard zoom > 0 else { return [] }
     return box.steps.enumerated().flatMap { position, step in
       if let slot = step.row { return lines(of: slot, named: step.object, at: position) }
+      if box.isNarrowed { return storyLines(of: step, at: position, in: box) }
       return zoom == 1 ? summary(of: step, at: position, in: box) : lines(of: step, at: position, in: box)
     }
   }
@@ -64,7 +65,7 @@ extension Detail {
   /// The text on a link; empty for none.
   func label(of link: Diagram.Link, in diagram: Diagram) -> String {
     guard labelLimit > 0 else { return "" }
-    guard let step = link.step.map({ diagram.boxes[link.from].steps[$0] }) else { return link.label }
+    guard !link.isSharedRow, let step = link.step.map({ diagram.boxes[link.from].steps[$0] }) else { return link.label }
     guard zoom != 2 else { return "" }
     guard step.kind == .message else { return zoom == 1 ? "" : step.policy }
     let whole = "\(link.label) (\(step.policy))"
@@ -86,6 +87,19 @@ extension Detail {
       if step.kind != .other { lines[0].shortText = lines[0].text.filter { $0 != " " } }
     }
     if step.lacksKey, !lines.isEmpty { lines.append(BoxLine(text: "no key", role: .warning, step: position)) }
+    if box.showsKeys, let key = step.keyWords { lines.append(BoxLine(text: key, role: .note, step: position)) }
+    return lines
+  }
+
+  /// A step without its settings, and with room behind it for the numbers of its lines in the story.
+  private func storyLines(of step: Diagram.Step, at position: Int, in box: Diagram.Box) -> [BoxLine] {
+    guard step.kind != .handler else { return [BoxLine(text: step.object, role: .heading, step: position)] }
+    var lines = [BoxLine(text: text(of: step), role: .step, step: position, effect: step.effect)]
+    if !step.storyLines.isEmpty {
+      let longest = max(width(lines[0].text) + (step.isGuarded ? 5 : 0), step.effect.map { width($0) + 3 } ?? 0)
+      lines[0].reservedWidth = BoxLine.gutter + longest + 1 + Diagram.numbers(ofLines: step.storyLines).count
+      if step.lacksKey { lines.append(BoxLine(text: "no key", role: .warning, step: position)) }
+    }
     if box.showsKeys, let key = step.keyWords { lines.append(BoxLine(text: key, role: .note, step: position)) }
     return lines
   }

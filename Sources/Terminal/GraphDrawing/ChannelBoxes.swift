@@ -16,7 +16,7 @@ extension Diagram {
         continue
       }
       var filling = Link(from: link.from, to: box, kind: link.kind)
-      filling.step = link.step
+      (filling.step, filling.isUntaken) = (link.step, link.isUntaken)
       var draining = Link(from: box, to: link.to, kind: link.kind)
       draining.source = link.channel
       result.links += [filling, draining]

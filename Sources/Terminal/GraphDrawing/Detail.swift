@@ -63,6 +63,8 @@ struct Detail: Sendable {
   /// The rows of a box with this many lines of steps, borders included.
   func height(of box: Diagram.Box, lines: Int) -> Int {
     guard zoom > 0 else { return 1 }
+    // A line of the story that happens at no step is often a fault, which needs a row of its own.
+    if box.isNarrowed { return 2 + max(1, lines + (box.numbersWidth > 0 || isTopDown ? 1 : 0)) }
     let partitions = box.partitions > Self.mostPartitionRows ? 1 : box.partitions
     guard zoom > 1 else {
       if savings.contains(.flat) {
@@ -91,7 +93,10 @@ struct Detail: Sendable {
     let longest = width(of: lines, in: box)
     var needed = zoom == 1 ? max(title, 5) : max(title, longest, width(box.caption ?? ""), Self.stateWidth)
     var least = savings.contains(.cut) ? min(needed, 7) : needed
-    if workRows > 0 {
+    if box.isNarrowed {
+      needed = max(title, longest, Self.stateWidth)
+      least = needed
+    } else if workRows > 0 {
       let isSaga = box.steps.contains(where: \.isUndoable)
       let essential = lines.filter { $0.effect != nil || $0.role != .step || $0.reservedWidth > 0 || isSaga }
       least = max(title, width(of: essential, in: box), box.numbersWidth > 0 ? Self.stateWidth : 6)
@@ -108,7 +113,7 @@ struct Detail: Sendable {
   private func width(of lines: [BoxLine], in box: Diagram.Box) -> Int {
     let widths = lines.map { line in
       if line.reservedWidth > 0 { return line.reservedWidth }
-      if zoom == 1, line.role != .step { return width(line.text) }
+      if zoom == 1 && line.role != .step || line.role == .heading { return width(line.text) }
       // An effect keeps room for ` ×2`, and in a story for ` once`.
       let suffix = box.numbersWidth > 0 && box.steps[line.step].isGuarded ? 5 : 3
       return BoxLine.gutter + max(width(line.text), line.effect.map { width($0) + suffix } ?? 0)

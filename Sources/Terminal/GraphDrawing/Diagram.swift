@@ -31,6 +31,10 @@ public struct Diagram: Hashable, Sendable {
     public var showsKeys = false
     /// True if the rows above and below it must stay free for an outline.
     public var isOutlined = false
+    /// True if `steps` has only those that a story needs. All of them are then shown at every zoom.
+    public internal(set) var isNarrowed = false
+    /// How many handlers that leaves out.
+    public internal(set) var hiddenHandlers = 0
 
     public init(id: Edge.End, title: String, kind: Kind) {
       self.id = id
@@ -61,6 +65,14 @@ public struct Diagram: Hashable, Sendable {
     public internal(set) var source: ChannelID?
     /// True if it stands for a path through boxes that are left out.
     public internal(set) var isShortcut = false
+    /// True if it joins two nodes that use one row, which is its label. Neither triggers the other.
+    public internal(set) var isSharedRow = false
+
+    /// True if it starts in a narrowed box, at a step that the story's requests never reach.
+    var isUntaken = false
+
+    /// False for a link on which nothing travels.
+    public var isEdge: Bool { !isShortcut && !isSharedRow }
 
     public init(
       from: Int, to: Int, kind: Edge.Kind, label: String = "", isOneWay: Bool = false, channel: ChannelID? = nil

@@ -87,7 +87,7 @@ extension Arrangement {
     var detail = Detail(zoom: zoom, glyphs: glyphs)
     detail.space = space
     // The boxes of a story stay readable, even if that takes more scrolling.
-    if detail.zoom == 1, diagram.boxes.contains(where: { $0.numbersWidth > 0 }) { detail.workRows = 1 }
+    if detail.zoom == 1, diagram.boxes.contains(where: { $0.numbersWidth > 0 || $0.isNarrowed }) { detail.workRows = 1 }
     let isLarge = Part.isLarge(boxes: diagram.boxes.count)
     let tight: [Detail.Savings] = detail.zoom == 1 ? [.unlabelled, [.unlabelled, .flat]] : [[]]
     let choices = isLarge || detail.zoom == 0 ? [tight[tight.count - 1]] : tight + [[.topDown, .unlabelled]]

@@ -9,7 +9,7 @@ public struct LinkIndex: Sendable {
   private var links: [Hop: Int] = [:]
 
   public init(_ diagram: Diagram) {
-    for (index, link) in diagram.links.enumerated() where !link.isShortcut {
+    for (index, link) in diagram.links.enumerated() where link.isEdge {
       let (from, to) = (diagram.boxes[link.from].id, diagram.boxes[link.to].id)
       // A channel without a box lies on the links through it; of several the first carries what is common to all.
       let hops =

@@ -4,11 +4,12 @@ import ProgressGraph
 extension Diagram {
   /// The boxes of a shortest path, its ends included; empty if there is none.
   ///
-  /// A path on which one end triggers the other is preferred to a shorter one through a box that both merely use.
+  /// A path on which one end triggers the other is preferred to a shorter one through a box that both merely use, and
+  /// one that a story takes to any other.
   public func path(between first: Int, and second: Int) -> [Int] {
-    let successors = successors()
-    return Self.path(from: first, to: second, along: successors)
-      ?? Self.path(from: second, to: first, along: successors)
+    var taken = self
+    taken.links.removeAll(where: \.isUntaken)
+    return taken.triggerPath(between: first, and: second) ?? triggerPath(between: first, and: second)
       ?? Self.path(from: first, to: second, along: neighbours()) ?? []
   }
 
@@ -24,6 +25,13 @@ extension Diagram {
         links.append(link)
       }
     }
+  }
+
+  /// Nil unless one of these boxes triggers the other, also through others.
+  func triggerPath(between first: Int, and second: Int) -> [Int]? {
+    let successors = successors()
+    return Self.path(from: first, to: second, along: successors)
+      ?? Self.path(from: second, to: first, along: successors)
   }
 
   private func successors() -> [[Int]] {

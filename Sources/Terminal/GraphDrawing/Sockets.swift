@@ -18,6 +18,8 @@ private struct StepRows {
       rows[line.step] = row
       if [.call, .message].contains(box.steps[line.step].kind) { namingTargets.insert(row) }
     }
+    // The link of a step that is left out must not seem to belong to a handler that is shown.
+    if box.isNarrowed { namingTargets.formUnion(first..<first + lines.count) }
   }
 
   subscript(step: Int?) -> Int? { step.flatMap { rows[$0] } }
@@ -91,7 +93,7 @@ struct Sockets: Sendable {
     let lines = detail.lines(of: box)
     let height = detail.height(of: box, lines: lines.count)
     let linked = Set((ends.left + ends.right).compactMap(\.step))
-    let shown = detail.zoom > 1 ? lines : Self.lines(lines, linked: linked, fitting: height - 2)
+    let shown = detail.zoom > 1 || box.isNarrowed ? lines : Self.lines(lines, linked: linked, fitting: height - 2)
     // A flat box without lines starts its links at its corner.
     let first = height > 2 ? 1 : detail.borderRows
     let rows = StepRows(shown, of: box, from: first)

@@ -6,6 +6,7 @@ import ProgressGraph
 import Results
 import Screen
 import Stepping
+import Text
 import Tracing
 
 /// The rows of one box at a moment: its steps, with the state of the run written into the rows that they leave.
@@ -39,7 +40,7 @@ struct BoxText {
       return
     }
     var lines: [BoxLine?] = Array(drawing.lines[box].prefix(inner))
-    if drawing.zoom == 1 {
+    if drawing.zoom == 1, !shown.isNarrowed {
       let others = zip(story.alarms, story.effects).filter { $0.1 == nil || !fits($0.0.text) }
       let free = max(room.height > 1 ? 1 : 0, room.height - others.count - (pressure?.lines.count ?? 0))
       lines =
@@ -59,6 +60,9 @@ struct BoxText {
     }
     let progress = BoxProgress(of: shown, in: state)
     if progress != nil { markSteps(of: shown, in: lines) }
+    for case (let row, let line?) in lines.enumerated() where shown.isNarrowed {
+      if line.role == .heading || !shown.steps[line.step].storyLines.isEmpty { isKept[row] = true }
+    }
     addRows(of: shown, in: lines)
     place(alarms, then: pressure.map { load in load.lines.map { .init($0, load.style ?? .plain) } } ?? [])
     if shown.kind == .group {
@@ -68,7 +72,9 @@ struct BoxText {
         let isAlone = state.moment[shown.id].inHand <= 1
         add(progress, hasSteps: drawing.zoom > 1 || lines.contains { $0 != nil }, isAlone: isAlone)
       }
-      addState(of: shown, story, isSmall: drawing.zoom == 1, showsCount: pressure?.lines.isEmpty != false)
+      addHiddenHandlers(of: shown)
+      let isSmall = drawing.zoom == 1 || shown.isNarrowed
+      addState(of: shown, story, isSmall: isSmall, showsCount: pressure?.lines.isEmpty != false)
     }
   }
 
@@ -78,6 +84,7 @@ struct BoxText {
     switch line.role {
     case .step: .init(line.text, .plain)
     case .note: .init(line.text, Style(.muted))
+    case .heading: .init(line.text, Style(.title))
     case .warning: .init(line.text, Style(.warning))
     }
   }
@@ -86,7 +93,8 @@ struct BoxText {
   private mutating func addContents(of channel: ChannelID, _ story: PlaceStory, innerRows: Int) {
     let contents = state.moment.contents(of: channel)
     let free = rows.count - story.alarms.count
-    if let contents, free > 0 || contents.count > 0 && rows.count > 1 {
+    // Beside a story, `empty` would only say that its message has gone on.
+    if let contents, contents.count > 0 || state.path.isEmpty, free > 0 || contents.count > 0 && rows.count > 1 {
       let text = ChannelText(contents: contents, width: width, glyphs: state.glyphs)
       let style = state.moment[.channel(channel)].pressure?.style ?? Style(contents.count > 0 ? .accent : .muted)
       fill(with: text.rows(atMost: max(1, min(innerRows, free))), style)
@@ -114,8 +122,11 @@ struct BoxText {
       if let effect = line.effect, !isKept[row], marks[step].isDone, state.stepsDoneOnce.contains(step) {
         piece.text = [line.text + " once", effect + " once"].first { fits(Self.gutter + $0) } ?? piece.text
       }
-      let prefix = isStep ? marks[step].glyph(state.glyphs) + " " : Self.gutter
-      rows[row] = .init(prefix + piece.text, isStep && !isKept[row] ? marks[step].style : piece.style)
+      // The marks are those of one request, and a story can have steps of another.
+      let told = box.steps[line.step].storyLines.compactMap { state.lineMarks.dropFirst($0).first }
+      let mark = marks[step] == .notReached ? told.last { $0 != .notReached } ?? .notReached : marks[step]
+      let prefix = isStep ? mark.glyph(state.glyphs) + " " : Self.gutter
+      rows[row] = .init(prefix + piece.text, isStep && !isKept[row] ? mark.style : piece.style)
     }
   }
 
@@ -130,6 +141,12 @@ struct BoxText {
       rows[row] = isAlone ? nil : forms?.first { [self] in fits($0.text) }
       isKept[row] = rows[row] != nil
     }
+  }
+
+  private mutating func addHiddenHandlers(of box: Diagram.Box) {
+    guard box.hiddenHandlers > 0, rows[rows.count - 1] == nil else { return }
+    let forms = [counted(box.hiddenHandlers, "other handler"), "+" + counted(box.hiddenHandlers, "handler")]
+    rows[rows.count - 1] = forms.first(where: fits).map { .init($0, Style(.muted)) }
   }
 
   /// How many of the folded nodes are through with the request, and the most telling mark among them.

@@ -71,6 +71,15 @@ struct GraphMarks {
     put(piece, at: Point(x: isFree ? x : x + 1, y: isFree ? area.y : area.maxY - 1), into: &grid)
   }
 
+  /// Writes the numbers at the right end of each step that a line of the story happens at.
+  func numberSteps(of box: Int, into grid: inout Grid) {
+    let (room, steps) = (drawing.room(of: box), drawing.diagram.boxes[box].steps)
+    for (y, line) in zip(room.y..<room.maxY, drawing.lines[box]) where line.role == .step {
+      let numbers = Diagram.numbers(ofLines: steps[line.step].storyLines)
+      put(.init(numbers, StoryPath.numberStyle), at: Point(x: room.maxX - numbers.count, y: y), into: &grid)
+    }
+  }
+
   func number(link: Int, _ numbers: String, into grid: inout Grid) {
     let (area, piece) = (anchor(of: link), StyledLine.Piece(numbers, StoryPath.numberStyle))
     if !write(piece, beside: area, into: &grid), numbers.count == 1 {

@@ -5,6 +5,7 @@ import ProgressGraph
 import Results
 package import Screen
 import Stepping
+import Text
 import Tracing
 
 /// The graph as a drawing, with the state of each box and the messages on their way.
@@ -77,8 +78,9 @@ package struct GraphPane {
   private func numberPath(with marks: GraphMarks, into grid: inout Grid) {
     guard !state.path.isEmpty else { return }
     for box in drawing.boxes.indices {
-      let numbers = path.numbers(at: state.scene.places(in: box))
+      let numbers = path.numbers(at: state.scene.places(in: box), besides: drawing.diagram.boxes[box])
       if !numbers.isEmpty { marks.number(box: box, numbers, into: &grid) }
+      marks.numberSteps(of: box, into: &grid)
     }
     for (link, channel) in channelLinks {
       let numbers = path.numbers(at: [.channel(channel)])
@@ -178,6 +180,7 @@ package struct GraphPane {
   ) {
     if let overlay { return grid.write(note: overlay.legend, in: area, glyphs: glyphs) }
     var line = StyledLine(pieces: (alarms + tokens.losses + hiddenWork).map { .init($0.text + "   ", $0.style) })
+    line.pieces += sharedRows
     line.pieces += rowStates(within: area.width - 1 - TextWidth.of(line.text, glyphs: glyphs)).pieces
     if !state.boundaries.isEmpty {
       line.append("\(BoundaryOutlines.stroke(glyphs)) responsibility boundary  ", Style(.good))
@@ -195,7 +198,7 @@ package struct GraphPane {
       ? [(.rpc, "─"), (.queue, "═"), (.topic, "┄"), (.schedule, "··")]
       : [(.rpc, "--"), (.queue, "=="), (.topic, "~~"), (.schedule, "..")]
     let links = drawing.diagram.links
-    for (kind, glyph) in kinds where links.contains(where: { $0.kind == kind && !$0.isShortcut }) {
+    for (kind, glyph) in kinds where links.contains(where: { $0.kind == kind && $0.isEdge }) {
       line.append("\(glyph) \(kind == .rpc ? "call" : kind.rawValue)  ", Style(Style.Role(kind)))
     }
     if links.contains(where: \.isOneWay) {
@@ -212,11 +215,19 @@ package struct GraphPane {
     grid.write(line, at: Point(x: area.x + 1, y: area.y), limit: area.width - 1, glyphs: glyphs)
   }
 
+  /// Names the rows at which nodes meet, since a link may have no room for its label.
+  private var sharedRows: [StyledLine.Piece] {
+    let names = drawing.diagram.links.filter(\.isSharedRow).map(\.label).withoutRepeats
+    guard !names.isEmpty else { return [] }
+    let words = "\(glyphs.pick("··", "..") as String) meet at \(enumerated(names, limit: 2))   "
+    return [.init(words, Style(Style.Role(Edge.Kind.schedule)))]
+  }
+
   /// The states of the declared rows with the current ones marked, or only those where all would not fit.
   private func rowStates(within width: Int) -> StyledLine {
     func line(showsAll: Bool) -> StyledLine {
       var line = StyledLine(pieces: [])
-      for row in state.rows {
+      for row in state.legendRows {
         let owner = row.owner.flatMap { showsAll ? " in \(state.graph[$0].name)" : nil } ?? ""
         line.append("\(row.name)\(owner):", .plain)
         for name in showsAll ? row.states : [row.current] {
@@ -231,17 +242,16 @@ package struct GraphPane {
     return TextWidth.of(full.text, glyphs: glyphs) <= width ? full : line(showsAll: false)
   }
 
-  /// Names a place that is busy outside of a story's part of the map, so that the run does not seem to stand still.
+  /// Names a place that is busy outside of a story's part of the map, so that playback does not seem to stand still.
   private var hiddenWork: [StyledLine.Piece] {
-    guard state.scene.followsStory else { return [] }
+    guard state.scene.followsStory, let spinner = state.spinner else { return [] }
     let moment = state.moment
     let places = state.graph.nodeIDs.map(Edge.End.node) + state.graph.channelIDs.map(Edge.End.channel)
     var busy = places.filter { moment[$0].inHand > 0 }
     busy += moment.inFlight.flatMap { [$0.to, $0.from] }
     busy += moment.logs.filter(\.isReplicating).compactMap(\.place)
     guard let place = busy.first(where: { state.scene.box(of: $0) == nil }) else { return [] }
-    let sign = state.spinner.map { "\($0) " } ?? ""
-    return [.init("\(sign)\(state.graph.name(of: place)) has work off the map", Style(.muted))]
+    return [.init("\(spinner) \(state.graph.name(of: place)) is working", Style(.muted))]
   }
 
   private var showsRecords: Bool {

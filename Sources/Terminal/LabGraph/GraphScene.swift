@@ -88,8 +88,10 @@ package struct GraphScene: Sendable {
       linksAroundStory: look.linksAroundStory)
     guard key != drawnFor || followsStory && wanted != pagedFor else { return }
     let margin = subject.needsMargin ? 2 : 0
+    // Whoever zooms wants to see more than the story.
+    let map = look.zoom == nil ? subject.narrowedMap ?? whole : whole
     let fitter = MapFitter(
-      map: whole, channels: channels, subject: subject, original: first.arrangement, glyphs: glyphs,
+      map: map, channels: channels, subject: subject, original: first.arrangement, glyphs: glyphs,
       space: (max(0, space.width - margin), max(0, space.height - margin)))
     if key != drawnFor {
       reset()
@@ -117,7 +119,9 @@ package struct GraphScene: Sendable {
   }
 
   private mutating func findPages(_ look: GraphLook, _ fitter: MapFitter, spareRows: Int) {
-    if look.extent.groups.isEmpty {
+    // What the user has folded or narrowed by key stays so.
+    let isUntouched = look.extent.around == nil && look.extent.groups == first.extent.groups
+    if look.extent.groups.isEmpty, !isUntouched || !fitter.map.hidesManyLinks {
       let isKept = chosen.folding.boxes.map { $0 != nil }
       var lower = fitter
       lower.space.height -= spareRows
@@ -126,8 +130,6 @@ package struct GraphScene: Sendable {
         ?? (fitter.subject.story.isEmpty ? fitter.whole(keeping: isKept, allowsFlat: true) : nil)
       pages = page.map { [$0] } ?? []
     }
-    // What the user has folded or narrowed by key stays so.
-    let isUntouched = look.extent.around == nil && look.extent.groups == first.extent.groups
     followsStory = pages.isEmpty && isUntouched && !fitter.subject.story.isEmpty
     guard followsStory else { return }
     pages = look.linksAroundStory > 0 ? [fitter.surroundings(within: look.linksAroundStory, with: [])] : fitter.pages()

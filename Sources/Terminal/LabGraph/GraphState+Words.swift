@@ -38,7 +38,8 @@ extension GraphState {
     let guessed = moment[box.id].isGuessed ? "guessed" : nil
     switch box.id {
     case .channel(let channel):
-      return [graph[channel].product ?? (isSelected ? graph[channel].kind.rawValue : nil), guessed].compactMap { $0 }
+      let kind = graph[channel].product ?? (isSelected ? graph[channel].kind.rawValue : nil)
+      return [path.isEmpty ? kind : nil, guessed].compactMap { $0 }
     case .node(let id):
       let node = graph[id]
       return [

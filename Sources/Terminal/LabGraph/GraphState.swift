@@ -1,6 +1,8 @@
+package import GraphDrawing
 import LabEngine
 package import Primitives
 package import ProgressGraph
+package import Results
 package import Screen
 package import Stepping
 package import Tracing
@@ -23,6 +25,10 @@ package final class GraphState {
   package var losses: [Passage] = []
   /// The places of an explanation's lines, in order. They are numbered from 1, and the links between them are lit.
   package var path: [Edge.End] = []
+  /// What that explanation is about; nil without one.
+  package var story: StorySteps?
+  /// By line of that story: how it has gone, or that it has yet to happen.
+  package var lineMarks: [StepMark] = []
   /// False hides the replicas of logs, unless one has failed.
   package var showsLogs = true
   /// The nodes of each responsibility boundary that is outlined, its owner first.
@@ -37,7 +43,10 @@ package final class GraphState {
   package var spinner: Unicode.Scalar?
   /// Read once a frame, because it takes a pass over the trace.
   private(set) lazy var stepsDoneOnce = moment.stepsDoneOnce
-  private(set) lazy var rows = moment.rows
+  private(set) lazy var rows = moment.rows(for: story?.rowKeys ?? [])
+
+  /// Beside a story, only the rows that its requests use, those of its lines first.
+  var legendRows: [RowPicture] { story.map { $0.rows.filter(rows.indices.contains).map { rows[$0] } } ?? rows }
 
   package init(
     _ graph: Graph, at moment: LabMoment, scene: GraphScene, look: GraphLook, glyphs: GlyphSet, selection: Edge.End

@@ -1,4 +1,4 @@
-import GraphDrawing
+package import GraphDrawing
 import Primitives
 package import ProgressGraph
 import Screen
@@ -9,6 +9,8 @@ package struct MapSubject: Equatable, Sendable {
   package var story: [Edge.End] = []
   /// The places that its lines only mention. They are shown where they fit.
   package var mentioned: [Edge.End] = []
+  /// The design's map as the story narrows it; nil without a story.
+  package var narrowedMap: Diagram?
   package var edited: [Edge.End] = []
   /// True keeps a cell free around the drawing, for outlines.
   package var needsMargin = false
@@ -144,7 +146,8 @@ struct MapFitter {
     let boxed = Set(places)
     var diagram = map.adding(channels: channels.filter { boxed.contains($0.id) })
     for box in boxes(of: subject.story, in: diagram) {
-      diagram.boxes[box].numbersWidth = StoryPath.numbers(at: [diagram.boxes[box].id], in: subject.story).count + 1
+      let numbers = StoryPath.numbers(at: [diagram.boxes[box].id], in: subject.story, besides: diagram.boxes[box])
+      diagram.boxes[box].numbersWidth = numbers.isEmpty ? 0 : numbers.count + 1
     }
     for box in boxes(of: subject.edited, in: diagram) { diagram.boxes[box].showsKeys = true }
     for box in diagram.boxes.indices { diagram.boxes[box].isOutlined = subject.needsMargin }

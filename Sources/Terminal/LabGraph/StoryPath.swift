@@ -1,4 +1,4 @@
-import GraphDrawing
+package import GraphDrawing
 package import ProgressGraph
 package import Screen
 
@@ -28,12 +28,15 @@ package struct StoryPath {
   }
 
   /// `1,4`: the lines that happen at one of these places; empty for none.
-  package func numbers(at own: [Edge.End]) -> String { Self.numbers(at: own, in: places) }
+  ///
+  /// - Parameter box: leaves out the lines whose numbers stand at its steps.
+  package func numbers(at own: [Edge.End], besides box: Diagram.Box? = nil) -> String {
+    Self.numbers(at: own, in: places, besides: box)
+  }
 
-  /// More than three lines in a row are a range, `2-6`.
-  static func numbers(at own: [Edge.End], in places: [Edge.End]) -> String {
-    let runs = places.indices.split { !own.contains(places[$0]) }.map { $0.map { String($0 + 1) } }
-    return runs.flatMap { $0.count > 3 ? ["\($0[0])-\($0[$0.count - 1])"] : $0 }.joined(separator: ",")
+  static func numbers(at own: [Edge.End], in places: [Edge.End], besides box: Diagram.Box?) -> String {
+    let atSteps = box?.steps.flatMap(\.storyLines) ?? []
+    return Diagram.numbers(ofLines: places.indices.filter { own.contains(places[$0]) && !atSteps.contains($0) })
   }
 
   /// The shortest way in either direction, because replies and timeouts run against the links.

@@ -42,7 +42,9 @@ public indirect enum AppEvent: Sendable {
   case remedied(FixPlan)
   case decided(DecisionCard)
   /// The result of `Command.fixProblem`.
-  case fixed(Problem, ProblemFix?)
+  case fixed(Problem, ProblemFix)
+  /// The result of that command or of `Command.findFix`, if no edit was found.
+  case unfixed(Problem, MissingFix)
   case rewoundToBreak
   /// The run in which the user has picked this option is on the screen.
   case answered(String)

@@ -161,7 +161,8 @@ public struct AppState: Sendable {
     let state = GraphState(graph, at: moment, scene: scene, look: look, glyphs: glyphs, selection: selection)
     (state.selectedEdge, state.selectedFlight, state.overlay) = (selectedEdge, selectedFlight, overlay)
     (state.losses, state.playhead, state.spinner) = (history.losses, playhead, spinner)
-    (state.path, state.edited) = (explainedPath, editedPlaces)
+    (state.path, state.story, state.edited) = (explainedPath, storySteps, editedPlaces)
+    state.lineMarks = panes.story.marks(at: moment.step)
     state.request = requestProgress
     state.showsLogs = showsLogs
     state.boundaries = boundaries ?? []

@@ -55,6 +55,7 @@ extension AppState {
     case .decided(let card): show(card)
     case .remedied(let plan): add(plan)
     case .fixed(let problem, let fix): offer(fix, for: problem)
+    case .unfixed(let problem, let missing): offerRemedy(for: problem, missing)
     case .rewoundToBreak: open(.menu(faultMenu()))
     case .answered(let name): showWhatFollows(name)
     case .tried(let fix): preview(fix)

@@ -170,8 +170,8 @@ private func drawNotice(of state: AppState, in area: Rect, into grid: inout Grid
     guard hints.isEmpty else { return KeyBar(hints).draw(into: &grid, in: area, glyphs: state.glyphs) }
     if state.size < .standard {
       line.append(state.heading(of: .story), Style(.muted))
-    } else if !state.explainedPath.isEmpty, state.shownFix == nil {
-      line.append(state.graph.summary, Style(.muted))
+    } else if !state.explainedPath.isEmpty, state.shownFix == nil, LabLayout(state).headline == nil {
+      line.append(state.storySummary, Style(.muted))
     }
   } else if let broken = state.moment.properties.first(where: { $0.verdict == .violated }) {
     let place = broken.step.map { " at step \($0)" } ?? ""

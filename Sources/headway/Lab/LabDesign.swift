@@ -22,14 +22,19 @@ struct LabDesign: Sendable {
     return request
   }
 
-  /// - Parameter suspects: the faults to try first.
-  func check(faults: Int, suspects: [NamedFault] = [], _ work: LabJob) -> GraphReport {
+  func checkOptions(faults: Int) -> CheckOptions {
     var checking = CheckOptions(run: options, rules: RuleArguments.ofProject, faults: faults)
     // The lab runs a failure again when it is opened.
     checking.isTraced = false
     checking.isFinal = true
     checking.offersTolerances = true
     checking.depth = DepthOption.ofProject ?? .full
+    return checking
+  }
+
+  /// - Parameter suspects: the faults to try first.
+  func check(faults: Int, suspects: [NamedFault] = [], _ work: LabJob) -> GraphReport {
+    var checking = checkOptions(faults: faults)
     checking.firstSites = Set(suspects.compactMap(\.site))
     var report = Lab.check(
       loaded, checking, regressions: savedRuns, crew: Workers.all,
@@ -38,7 +43,7 @@ struct LabDesign: Sendable {
     ) { status in
       work.pace("checking: \(status.words)")
     }
-    report.addBlames(of: loaded, options) { work.pace("checking: the cause of each failure") }
+    report.addBlames(of: loaded, options, includesDeclared: true) { work.pace("checking: the cause of each failure") }
     if !report.provenProblems.contains(where: { $0.severity == .error }) {
       report.measureLimits(of: loaded, options) { work.pace("checking: outage limits") }
     }

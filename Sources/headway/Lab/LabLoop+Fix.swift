@@ -20,7 +20,7 @@ extension LabLoop {
     }
   }
 
-  /// Takes the advice on this run if there is any, and otherwise searches as `headway fix` does.
+  /// Takes the advice on this run if there is any, and otherwise searches as `headway fix --entry` does.
   func findFix() {
     guard !state.isInChallenge else { return handle(.failed("in a challenge, the fix is yours to find")) }
     let subject = state.explainedAnomaly?.subject
@@ -32,26 +32,24 @@ extension LabLoop {
           return .tried(TriedFix(edit, notes: advice.notes, repeating: session, about: subject))
         }
       }
-      guard let (faults, report) = checked, faults == 1 else {
-        return .event(.failed("a wider search needs a finished check of single faults"))
+      guard let (faults, report) = checked else {
+        return .event(.failed("more edits can be tried once the design's check has ended"))
       }
-      guard let problem else {
+      guard faults == 1 else { return .event(.failed(Self.needsSingleFaults)) }
+      guard let problem, let entry = report.labEntries.first(where: { $0.problems.contains(where: problem.isSame) })
+      else {
         return .event(.failed("no fix was found; make this run a scenario of the file for a wider search"))
       }
-      let found = Self.searchFix(for: problem, in: report, of: design, work)
-      guard let fix = found else { return .event(.fixed(problem, nil)) }
-      return .tried(
-        TriedFix(fix.edit, notes: fix.fix.notes, cautions: fix.cautions, repeating: session, about: subject))
+      switch FixAttempt(on: entry, in: report, of: design, work).result {
+      case .found(let fix):
+        return .tried(
+          TriedFix(fix.edit, notes: fix.fix.notes, cautions: fix.cautions, repeating: session, about: subject))
+      case .missing(let missing): return .event(.unfixed(problem, missing))
+      }
     }
   }
 
-  static func searchFix(for problem: Problem, in report: GraphReport, of design: LabDesign, _ work: LabJob)
-    -> ProblemFix?
-  {
-    FixSearch.fix(
-      for: problem, in: report.withoutDefaultTrials, of: design.loaded, design.fixRequest, crew: Workers.all,
-      pace: pace("looking for a fix", work))
-  }
+  static let needsSingleFaults = "fixes are verified under single faults, and this check tried pairs"
 
   func lookAfterFixCheck() {
     let edited = state.previewedEdit?.design
@@ -65,6 +63,13 @@ extension LabLoop {
       if case .checked(let report, _)? = result { checkedFix = (edited.text, report) }
     }
     if let report = checkedFix?.report, !state.isFixChecked { handle(.fixChecked(report)) }
+  }
+}
+
+extension Problem {
+  /// Both must be problems of one report.
+  fileprivate func isSame(as other: Problem) -> Bool {
+    (code, subject, index) == (other.code, other.subject, other.index)
   }
 }
 

@@ -96,10 +96,10 @@ extension LabLoop {
   /// Runs a plan and goes to the step of the finding; without one, to the first violation or the end.
   func show(_ plan: RunPlan, finding: Riddle?) {
     // While the user moves through the list, the next problem replaces this one.
-    begin("running \(plan.name)", as: .request(givesWay: state.focus.isAboutProblems)) { [session] _ in
+    begin("running \(plan.name)", as: .request(givesWay: state.focus.isAboutProblems)) { [session] work in
       var copy = session
       copy.start(plan)
-      let shown = finding.flatMap(copy.step) == nil ? copy.firstFailure : finding
+      let shown = finding.flatMap(copy.step) == nil ? copy.leadingFailure { work.pace() } : finding
       copy.go(to: shown.flatMap(copy.step) ?? .max)
       return .session(copy, then: .found(shown))
     }
@@ -107,7 +107,7 @@ extension LabLoop {
 
   /// Shows the story of the run that the command line names.
   func openOnRun() {
-    let failure = session.firstFailure
+    let failure = session.leadingFailure()
     session.go(to: failure.flatMap(session.step) ?? .max)
     handle(.session(session.history, session.moment))
     state.openStory(of: failure)

@@ -7,15 +7,12 @@ import Stepping
 
 /// Edits in the lab, suggested or chosen by hand: searches for them, checks them, runs them, and writes them.
 extension LabLoop {
-  /// As long as `headway fix` searches by default.
-  private static let searchSeconds: Int64 = 60
-
   /// Starts the search for remedies. The user did not ask for it, so it yields to any work that the user requests.
   func offerRemedies() {
     if let remedies { return handle(.remedied(remedies)) }
     begin("trying remedies", as: .request(givesWay: true)) { [design] work in
-      var plan = FixSearch.plan(
-        for: design.loaded, design.fixRequest, crew: Workers.all, pace: Self.pace("trying remedies", work))
+      let timer = SearchTimer("trying remedies", work)
+      var plan = FixSearch.plan(for: design.loaded, design.fixRequest, crew: Workers.all, pace: timer.pace)
       plan.split(design.loaded, crew: Workers.all) { work.pace() }
       return .remedied(plan)
     }
@@ -23,22 +20,13 @@ extension LabLoop {
 
   func fixProblem(at position: Int?) {
     guard !state.isInChallenge else { return handle(.failed("in a challenge, the fix is yours to find")) }
-    guard let (faults, report) = checked, let problem = report.labEntries.chosen(at: position)?.problems[0] else {
-      return
-    }
-    guard faults == 1 else {
-      return handle(.failed("fixes are verified under single faults, and this check tried pairs"))
-    }
+    guard let (faults, report) = checked, let entry = report.labEntries.chosen(at: position) else { return }
+    guard faults == 1 else { return handle(.failed(Self.needsSingleFaults)) }
     begin("looking for a fix") { [design] work in
-      .event(.fixed(problem, Self.searchFix(for: problem, in: report, of: design, work)))
-    }
-  }
-
-  static func pace(_ words: String, _ work: LabJob) -> @Sendable (Int) -> Pace {
-    let start = ProgressLine.milliseconds()
-    return { runs in
-      let left = searchSeconds - (ProgressLine.milliseconds() - start) / 1_000
-      return left > 0 ? work.pace("\(words): \(runs) runs, at most \(left)s more") : .stop
+      switch FixAttempt(on: entry, in: report, of: design, work).result {
+      case .found(let fix): .event(.fixed(entry.problems[0], fix))
+      case .missing(let missing): .event(.unfixed(entry.problems[0], missing))
+      }
     }
   }
 

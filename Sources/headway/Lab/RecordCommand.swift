@@ -159,14 +159,16 @@ struct RecordCommand: ParsableCommand {
       var report = Lab.check(request.loaded, options, crew: Workers.all) { _ in
         Interruption.signal == nil ? .goOn : .stop
       }
-      report.addBlames(of: request.loaded, request.options) { Interruption.signal == nil ? .goOn : .stop }
+      report.addBlames(of: request.loaded, request.options, includesDeclared: true) {
+        Interruption.signal == nil ? .goOn : .stop
+      }
       report.tryDefaultsAfterPass(of: request.loaded, options, known: nil, crew: Workers.all) {
         Interruption.signal == nil ? .goOn : .stop
       }
       _ = update(&state, .listed(report))
     }
     if let (explanation, step) = explanation(of: session, request.loaded) {
-      if check, still != nil { state.openStory(of: session.firstFailure) }
+      if check, still != nil { state.openStory(of: session.leadingFailure()) }
       state.dock(explanation, from: step)
     } else if check, still != nil, other == nil, session.firstViolation == nil, session.graph.logAlone == nil {
       state.openStory(of: nil)

@@ -12,8 +12,6 @@ import Testing
     case breaking(String)
     /// The step's edit, by its key.
     case applying
-    /// Keys of the lab's editor, one at a time.
-    case editing(String)
     /// The numbered answer with this text.
     case answer(String)
     /// Text that has to be on the screen.
@@ -23,6 +21,25 @@ import Testing
   }
 
   private static let crash = Deed.breaking("fc")
+
+  /// Checks the design, and writes the fix of the first of its problems.
+  private static func fixing(problems count: Int) -> [Deed] {
+    [
+      .keys("v"), .seeing("Problems (\(count))"), .keys("1"), .seeing("try the fix"), .keys("\r"), .seeing("write it"),
+      .keys("\r"), .seeing("wrote"),
+    ]
+  }
+
+  @Test func `the course is listed by position, and a position or an old number opens its lesson`() throws {
+    let folder = try Folder()
+    func learn(_ arguments: String...) throws -> String {
+      try Program.run(["learn"] + arguments, in: folder.url, environment: ["XDG_STATE_HOME": folder.url.path]).output
+    }
+    let positions = try learn().matches(of: /(?m)^(\d)\.(\d+)\s/).map { [Int($0.1) ?? 0, Int($0.2) ?? 0] }
+    #expect(positions.count > 40 && positions == positions.sorted { $0.lexicographicallyPrecedes($1) })
+    let named = try learn("two-at-once", "--solution")
+    #expect(try !named.isEmpty && learn("1.6", "--solution") == named && learn("22", "--solution") == named)
+  }
 
   @Test func seeTheGraph() throws {
     try play(
@@ -49,10 +66,10 @@ import Testing
     try play(
       "04-progressable-work",
       [
-        [.keys(">>"), Self.crash, .keys("G")],
+        [.keys(">>"), Self.crash, .keys("G"), .seeing("Why was charge done twice?")],
         [.seeing("+ work: idempotent"), .applying, .keys(">>"), Self.crash, .keys("G")],
         [.applying, .keys(">>"), Self.crash, .answer("no parcel")],
-        [.editing("Wo35after\rk1order_id\rk2order_id\r\u{1B}"), .keys("v")],
+        [2, 1, 1].flatMap(Self.fixing) + [.keys("v")],
       ])
   }
 
@@ -140,11 +157,6 @@ import Testing
     case .applying:
       terminal.type("A")
       try terminal.wait(for: "this is your design now")
-    case .editing(let keys):
-      for key in keys {
-        terminal.type(String(key))
-        try terminal.settleWholly()
-      }
     case .seeing(let text): try terminal.wait(for: text)
     case .answer(let answer):
       try terminal.wait(until: "asks") { terminal.screen.text.contains(/1-\d answer/) }

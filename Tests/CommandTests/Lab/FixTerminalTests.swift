@@ -118,11 +118,25 @@ import Testing
     #expect(try Program.run(["run", "shop.yaml", "--scenario", "payment-reply-is-lost"], in: folder.url).status == 0)
   }
 
+  @Test func `without an edit, Enter names the remedy, and never accepts the risk`() throws {
+    let soldOut = """
+      nodes:
+        web: {kind: client, do: [{call: shop}]}
+        shop: {do: [{effect: charge, key: id}, {choose: {sold_out: [], in_stock: [{effect: parcel, key: id}]}}]}
+      expect: {implies: [{if: charge, then: parcel}]}
+      """
+    try folder.write("shop.yaml", soldOut)
+    let lab = try open()
+    try lab.show("Usual remedy: compensation", "Enter find a fix")
+    try lab.show("No automatic fix", "Usual remedy: compensation", "Enter edit", "i accept the risk", after: "\r")
+    try lab.show("Edit: ", after: "\r")
+    #expect(try !lab.screen.lines[0].contains("+1 edit") && file() == soldOut)
+  }
+
   @Test func `an overload says why it lasts, and has a fix`() throws {
     try use(example: "retry-storm/ask-again")
     let lab = try open()
     try lab.show("receives 24/s and can process 10/s", "Enter find a fix")
-    #expect(!lab.screen.text.contains("(later)"))
     try lab.show("1 problem, 0 with this fix", after: "\r")
     try lab.show("PASS", after: "\r")
     #expect(try checkedVerdict() == "PASS")

@@ -86,10 +86,10 @@ import Testing
   }
 
   @Test func aProblemGivesWayToTheOutageAndComesBack() throws {
-    let lab = try checkout([], until: "Why ")
+    let lab = try checkout([], until: "Problems (")
     lab.expect("stock is down for 30s", "15 refused", "15 waiting", "orders", "■■■", "Space play", "= back")
     try lab.press("G", until: "✓ 30 done")
-    try lab.press("=", until: "Why ")
+    try lab.press("=", until: "1. ")
   }
 
   @Test func aChosenScenarioIsKept() throws {

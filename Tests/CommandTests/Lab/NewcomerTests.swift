@@ -97,7 +97,7 @@ import Testing
 
   @Test func panesAppearWhenTheyAreAskedFor() throws {
     let lab = try lab(Self.dies, 200, 60)
-    lab.expect("9 problems", "✗ charge happens twice", not: "s hold", "Inspector", "Replicas", "in flight")
+    lab.expect("9 problems", "✗ orders is blocked", not: "s hold", "Inspector", "Replicas", "in flight")
     try lab.press(Self.right, until: "Inspector ─ shop")
     lab.expect("call stock, 1s", not: "inbox")
     try lab.press("G", until: "e explain")

@@ -41,7 +41,7 @@ import Testing
   @Test func `an earlier line of the story has no damage yet`() throws {
     let lab = try open()
     try lab.show("Enter try the fix", "charge ×2")
-    try lab.show("(later)", after: Self.left)
+    try lab.show("step 8/", after: Self.left)
     #expect(!lab.screen.text.contains("×2"))
   }
 
@@ -71,7 +71,7 @@ import Testing
       lab.type(keys)
       #expect(try lab.waitForExit() == 0)
     }
-    try open().show("as you left it", "Why was charge done twice?", "(later)")
+    try open().show("as you left it", "Why was charge done twice?", "step 8/")
   }
 
   @Test func `the crash line opens its run`() throws {

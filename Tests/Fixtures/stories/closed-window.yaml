@@ -3,7 +3,7 @@
 # join.orders writes order
 # the lease expires and orders redelivers
 # the 5m window has closed, so join forgets order
-# join.payments finds no order
+# join.payments finds no row in order
 # order has expired, and parcel never happens
 rows: {order: {by: order_id, in: join, expires: 5m}}
 channels:

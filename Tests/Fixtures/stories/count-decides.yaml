@@ -2,7 +2,7 @@
 # tally sets votes to 1
 # tally crashes
 # tally counts the same work again, so votes is 2
-# tally finds votes at 2
+# tally reads votes: 2
 # tally publishes accepted to results
 # tally publishes rejected to results as well
 rows: {votes: {by: order_id, range: [0, 2], in: tally}}

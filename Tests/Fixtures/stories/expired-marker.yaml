@@ -4,7 +4,7 @@
 # mailer crashes
 # sent expires after 10s
 # the 30s lease expires and mails redelivers
-# mailer finds no sent
+# mailer finds no row in sent
 # mailer performs email again (no key)
 rows: {sent: {by: order_id, expires: 10s}}
 channels: {mails: {kind: queue, dlq: true, redrive: ops}}

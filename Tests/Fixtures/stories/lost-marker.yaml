@@ -4,7 +4,7 @@
 # mailer crashes
 # mailer loses sent with its memory
 # the 30s lease expires and mails redelivers
-# mailer finds no sent in its memory
+# mailer finds no row in sent in its memory
 # mailer performs email again (no key)
 rows: {sent: {by: order_id, in: mailer, memory: true}}
 channels: {mails: {kind: queue, dlq: true, redrive: ops}}

@@ -41,6 +41,6 @@ import Testing
 
   @Test func theHelpOfALogExplainsItsOwnSquares() throws {
     let labels = try state(.replicas).help().items.map(\.label).filter { $0.hasPrefix("□") }
-    #expect(labels == ["□    stored"])
+    #expect(labels == ["□    not committed"])
   }
 }

@@ -44,6 +44,17 @@ import Testing
     #expect(lists.last?.map(\.subject).sorted() == final.sorted())
   }
 
+  @Test func `a search that runs out of time says so, and Enter does not accept the risk`() throws {
+    let loaded = try load("naive-checkout")
+    var (_, state) = try open(loaded)
+    state.whatIf.design = loaded
+    let problem = try #require(Lab.check(loaded, CheckOptions()).provenProblems.first)
+    _ = update(&state, .unfixed(problem, .outOfTime(seconds: 60, reason: nil, entry: 1)))
+    #expect(state.text.contains("No automatic fix in 60 s") && state.text.contains("Usual remedy: "), "\(state.text)")
+    _ = Checkout.press([.enter], on: &state)
+    #expect(state.showsEditPanel && state.layers.isEmpty && !state.whatIf.hasEdits)
+  }
+
   @Test func `the list never looks clean before the check has finished`() throws {
     var (_, state) = try open(load("naive-checkout"))
     for status in [ProblemList.Status.notStarted, .running("checking"), .stopped] {

@@ -13,7 +13,7 @@ import Testing
 
 @testable import LabUI
 
-/// Method: real stories are opened and stepped through by key, and the borders of boxes are read from the frame's text.
+/// Method: real stories are opened and stepped through by key, and the numbers in boxes are read from the frame.
 @Suite struct StoryMapTests {
   private static let designs: [String] = {
     let sample = Sweep.sample(Repository.designs, small: 1)
@@ -50,23 +50,10 @@ import Testing
         try #require(lab.state.selectedStoryLine == line, "\(run)")
         let map = lab.map
         let missing = (width == 80 ? [line] : Array(path.indices)).filter {
-          !numbers(on: lab.state.name(of: path[$0]), in: map).contains($0 + 1)
+          !lab.numbers(at: path[$0]).contains($0 + 1)
         }
         #expect(missing.isEmpty, "\(run), line \(line + 1) at \(width)x\(height):\n\(map)")
         lab.press("l")
-      }
-    }
-  }
-
-  /// The numbers in the top border that has this whole name between its corners.
-  private func numbers(on name: String, in map: String) -> [Int] {
-    let borders = map.split { "┌╭\n".contains($0) }.flatMap { $0.split(separator: "┬") }
-    return borders.flatMap { border -> [Int] in
-      let words = border.prefix { !"┐╮".contains($0) }.split { "─ ┴╨".contains($0) }
-      guard words.count == 2, words[0].prefix(while: { $0 != "[" }) == name else { return [] }
-      return words[1].split(separator: ",").flatMap { range -> [Int] in
-        let ends = range.split(separator: "-").compactMap { Int($0) }
-        return ends.count == 2 ? Array(ends[0]...ends[1]) : ends
       }
     }
   }
@@ -149,7 +136,7 @@ import Testing
       """
     var lab = try lab(Lab.load(Array(text.utf8), file: "shop.yaml"), scenario: "away")
     lab.send(.resized(width: 120, height: 35))
-    #expect(lab.map.contains("empty") && !lab.map.contains("■"))
+    #expect(!lab.map.contains("empty") && !lab.map.contains("■"))
     lab.go(to: try #require(lab.session.history.events.first { $0.verb == .accepting }).step)
     let partitions = lab.map.split(separator: "\n").filter { $0.contains("p0 ") || $0.contains("p1 ") }
     #expect(partitions.count == 2 && partitions.joined().count { $0 == "■" } == 4, "\(lab.map)")
@@ -163,38 +150,5 @@ import Testing
     #expect(
       text.contains("work lost") && !text.contains("Stored in clicks") && !text.contains("delivery from clicks"),
       "\(text)")
-  }
-}
-
-/// A lab at 80x24 on the story of one run, which carries out the steps that keys ask for.
-private struct StoryLab {
-  @Boxed var session: LabSession
-  @Boxed var state: AppState
-
-  init(_ graph: Graph, _ plan: RunPlan, about finding: Riddle? = nil) {
-    var session = LabSession(graph, plan, RunOptions())
-    let problem = finding.flatMap(session.step) == nil ? session.firstFailure : finding
-    session.go(to: problem.flatMap(session.step) ?? .max)
-    var state = AppState(
-      graph: graph, file: "design.yaml", seed: 1, history: session.history, moment: session.moment, glyphs: .unicode,
-      width: 80, height: 24)
-    state.openStory(of: problem)
-    _ = update(&state, .docked(session.explainRun(problem)))
-    self.session = session
-    self.state = state
-    go(to: session.moment.step)
-  }
-
-  var map: String { state.frame().cropped(to: state.area(of: .graph)).lines().joined(separator: "\n") }
-
-  mutating func press(_ keys: String) {
-    for case .go(let step) in Checkout.press(keys, on: &state) { go(to: step) }
-  }
-
-  mutating func send(_ input: TerminalInput) { _ = update(&state, .input(input)) }
-
-  mutating func go(to step: Int) {
-    session.go(to: step)
-    _ = update(&state, .session(session.history, session.moment))
   }
 }

@@ -50,7 +50,7 @@ import Testing
 
   @Test mutating func editsAddUpAndUndoTakesTheLastBack() {
     press("Wq1", at: "shop")
-    #expect(draft.contains("send: stock-requests") && shows("shop: 2 (was 3)"), "\(state.text)")
+    #expect(draft.contains("send: stock-requests") && shows("shop needs 2 other nodes (was 3)"), "\(state.text)")
     press("r0\nt500 ms\n", at: "web")
     #expect(draft.contains("retry: 0, timeout: 500ms") && shows("3 edits"), "\(draft)")
     press("u")

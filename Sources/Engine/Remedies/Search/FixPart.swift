@@ -13,11 +13,23 @@ public struct FixPart: Sendable {
 
 /// The edit that ends one chosen problem.
 public struct ProblemFix: Sendable {
+  /// What the check of the edited design has shown.
+  public enum Proof: Sendable {
+    case ended
+    /// The entry is still there, with fewer problems or another run.
+    case endedInPart
+    /// Its check did not finish, so only replays speak for the edit.
+    case unchecked
+  }
+
+  public private(set) var proof = Proof.ended
+  /// False if that check has left out rounds, as one that fails for other problems may.
+  public private(set) var isCheckComplete = true
   public let title: String
   public let edit: DesignEdit
-  public let ends: [Problem]
+  public private(set) var ends: [Problem]
   /// The problems that it causes or uncovers.
-  public let adds: [Problem]
+  public private(set) var adds: [Problem]
   public let assumptions: [String]
   /// True if one of its edits is a last resort, such as endless retries or the undo of an email.
   public let isLastResort: Bool
@@ -32,6 +44,16 @@ public struct ProblemFix: Sendable {
     assumptions = fix.changes.assumptions
     isLastResort = fix.changes.hasLastResort
     adds = fix.report.provenProblems.filter { $0.isMissing(in: report) }
+  }
+
+  /// The offer of an `EntrySearch`; nil if it has none.
+  package init?(_ plan: FixPlan, since report: GraphReport) {
+    guard let fix = plan.offers.first, let entry = plan.entry?.entry else { return nil }
+    self.init(fix, since: report)
+    proof = plan.partial.map { $0.isChecked ? .endedInPart : .unchecked } ?? .ended
+    isCheckComplete = plan.entry?.searches.last?.rounds.left.isEmpty == true
+    // That search adds no error, and two checks that stop early can list other problems by chance.
+    (ends, adds) = ([entry.lead], [])
   }
 }
 

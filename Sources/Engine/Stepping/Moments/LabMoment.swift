@@ -35,8 +35,14 @@ public struct LabMoment: Equatable, Sendable {
   var workflows = OnDemand<[WorkflowReport]>(known: [])
   package var requests: MomentRequests?
   /// Each declared row, for the value that was written last. Empty in a run that is too long to be scanned.
-  public var rows: [RowPicture] { rowPictures.value }
-  var rowPictures = OnDemand<[RowPicture]>(known: [])
+  public var rows: [RowPicture] { rows(for: []) }
+  var rowPictures = OnDemand<[RowPictures]>(known: [])
+
+  /// - Parameter keys: by row, the value of its field to show it for. Without one, it is the value that changed last.
+  package func rows(for keys: [String?]) -> [RowPicture] {
+    rowPictures.value.enumerated().map { $1.picture(for: keys.dropFirst($0).first ?? nil) }
+  }
+
   /// The writes and effects that have skipped a repeat, and done none. Empty in a run that is too long to be scanned.
   package var stepsDoneOnce: [StepID] { skippedRepeats.value }
   var skippedRepeats = OnDemand<[StepID]>(known: [])

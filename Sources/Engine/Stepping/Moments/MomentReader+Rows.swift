@@ -22,20 +22,18 @@ extension MomentReader {
     }
   }
 
-  /// One picture for each value, and in memory for each instance, in the order of their first use; and which of them
-  /// has changed last. Never empty.
-  func pictures(ofRow position: Int, in track: LabTrack) -> (all: [RowPicture], latest: Int) {
+  func pictures(ofRow position: Int, in track: LabTrack) -> RowPictures {
     let row = graph.rows[position]
     let name = graph[row.name]
     let changes = branch.trace.prefix { $0.step <= track.step }.filter { $0.changesRow && $0.subjectName == name }
     let lastChanges = changes.grouped { [$0.key, row.isInMemory ? $0.actor : nil] }.compactMap(\.last)
     let job = graph.storage(ofRow: position) == .job ? row.owner : nil
     let hasCheckpoint = job.map { graph[$0].state == .rewound } ?? false
+    let exists = row.range != nil || row.isInMemory
+    var unused = RowPicture(ofRow: position, in: graph, state: row.name(of: exists ? row.initial : .missing))
+    if hasCheckpoint { unused.checkpoint = unused.current }
     guard let latest = lastChanges.firstIndex(where: { $0 == changes.last }) else {
-      let exists = row.range != nil || row.isInMemory
-      var unused = RowPicture(ofRow: position, in: graph, state: row.name(of: exists ? row.initial : .missing))
-      if hasCheckpoint { unused.checkpoint = unused.current }
-      return ([unused], 0)
+      return RowPictures(all: [unused], latest: 0, unused: unused)
     }
     let inJob = job.map { states(ofRow: position, inJob: $0, track) } ?? [:]
     let hasSeveralValues = lastChanges.contains { $0.key != lastChanges[0].key }
@@ -43,13 +41,14 @@ extension MomentReader {
       let local = change.key.flatMap { inJob[$0] }
       let state = local.map { row.name(of: $0.state) } ?? change.state(of: row)
       var picture = RowPicture(ofRow: position, in: graph, state: state)
+      picture.key = change.key
       if hasSeveralValues, let key = change.key { picture.suffix += " for \(key)" }
       if row.isInMemory, change.actor != change.node { picture.suffix += " at \(change.actor)" }
       if hasCheckpoint { picture.checkpoint = row.name(of: local?.stored ?? row.initial) }
       picture.reset = local?.isExpired == true ? .expired : change.reset
       return picture
     }
-    return (pictures, latest)
+    return RowPictures(all: pictures, latest: latest, unused: unused)
   }
 
   /// By value. A window closes by the job's own clock, without an event, so only the job can say what it has.

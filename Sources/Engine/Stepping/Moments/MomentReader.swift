@@ -78,7 +78,7 @@ final class MomentReader: Sendable {
     if track.isTraced { moment.requests = MomentRequests(attempts: branch.attempts, survey: now) }
     if !graph.rows.isEmpty, track.isTraced, branch.trace.count <= RowFacts.longestTrace {
       moment.rowPictures = OnDemand { [self] in
-        graph.rows.indices.map { pictures(ofRow: $0, in: now.track) }.map { $0.all[$0.latest] }
+        graph.rows.indices.map { pictures(ofRow: $0, in: now.track) }
       }
     }
     if track.isTraced, branch.trace.count <= RowFacts.longestTrace {

@@ -16,6 +16,8 @@ public struct RowPicture: Equatable, Sendable {
   /// In the order of the file. Of a counter only the current value, and `missing` only while the row is.
   public let states: [String]
   public let current: String
+  /// The value of its field; nil for a row that nothing has written.
+  var key: String?
   /// What follows the states: the range of a counter, and the value and instance if the run has several.
   public internal(set) var suffix = ""
   /// The state in the last checkpoint; nil unless a crash takes the row back to that.
@@ -43,7 +45,7 @@ public struct RowPicture: Equatable, Sendable {
   public var keeping: String? {
     switch storage {
     case .database: nil
-    case .job: checkpoint.map { "checkpoint: \($0)" } ?? "no rollback"
+    case .job: checkpoint.map { $0 == "missing" ? "not checkpointed" : "checkpoint: \($0)" } ?? "no rollback"
     case .journal: "in journal"
     case .memory: "in memory"
     }
@@ -57,4 +59,21 @@ public struct RowPicture: Equatable, Sendable {
 
   /// `queued [drawing] done`.
   public var text: String { states.map { $0 == current ? "[\($0)]" : $0 }.joined(separator: " ") + suffix + remark }
+}
+
+/// One declared row at a step, for all values of its field.
+struct RowPictures: Equatable, Sendable {
+  /// One for each value, and in memory for each instance, in the order of their first use. Never empty.
+  let all: [RowPicture]
+  /// The position of the one that has changed last.
+  let latest: Int
+  /// That of a value which nothing has written.
+  let unused: RowPicture
+
+  func picture(for key: String?) -> RowPicture {
+    guard let key, all[latest].key != key, all[latest].key != nil else { return all[latest] }
+    var missing = unused
+    missing.suffix += " for \(key)"
+    return all.last { $0.key == key } ?? missing
+  }
 }

@@ -61,9 +61,12 @@ public struct Explanation: Equatable, Sendable {
     edit = nil
   }
 
-  /// - Parameter request: the one whose course is told; nil for the most eventful.
+  /// - Parameters:
+  ///   - request: the one whose course is told; nil for the most eventful.
+  ///   - strikes: the faults that its course needs; nil for all.
   public init(
-    _ question: Question, about topic: Evidence.Topic, in trace: [TraceEvent], of graph: Graph, request: UInt64? = nil
+    _ question: Question, about topic: Evidence.Topic, in trace: [TraceEvent], of graph: Graph, request: UInt64? = nil,
+    needing strikes: [AnomalyOrigin.Strike]? = nil
   ) {
     self.init(question)
     let chain: CausalChain
@@ -71,7 +74,8 @@ public struct Explanation: Equatable, Sendable {
     case .anomaly(let anomaly):
       chain = CausalChain(to: anomaly, in: trace)
       race = anomaly.code == .overload ? nil : Race(in: trace, about: anomaly.failure.members)
-    case .course(_, let subject): chain = CausalChain(through: trace, about: subject, request: request)
+    case .course(_, let subject):
+      chain = CausalChain(through: trace, about: subject, request: request, needing: strikes)
     case .wait(let place, let step, _):
       chain = CausalChain(toWaitAt: place, after: Array(trace.prefix { $0.step <= step }))
     }

@@ -21,26 +21,38 @@ public struct RunEnding: Equatable, Sendable {
 extension LabSession {
   /// Explains this failure if the present run has it, or else its first one, or else how it gets through.
   public func explainRun(_ riddle: Riddle? = nil, pace: @escaping () -> Pace = { .goOn }) -> Explanation {
-    if let failure = riddle.flatMap(step) == nil ? firstFailure : riddle {
+    if let failure = riddle.flatMap(step) == nil ? leadingFailure(pace: pace) : riddle {
       let explanation = explain(failure, pace: pace)
       if explanation.evidence != nil { return explanation }
     }
-    guard case .anomaly(_, let subject)? = riddle else { return explainCourse() }
-    return explainCourse(about: subject)
+    guard case .anomaly(_, let subject)? = riddle else { return explainCourse(pace: pace) }
+    return explainCourse(about: subject, pace: pace)
   }
 
   /// Says how the present run gets through its faults, and how it ends.
   ///
   /// - Parameter subject: the effect or node whose protection matters most.
-  public func explainCourse(about subject: String? = nil) -> Explanation {
+  public func explainCourse(about subject: String? = nil, pace: @escaping () -> Pace = { .goOn }) -> Explanation {
     let branch = branches[point.branch]
     // A request whose later events were not kept would seem to stop halfway.
     let trace =
       branch.tracedSteps == nil ? branch.trace : branch.trace.filter { [.fault, .recovery].contains($0.kind) }
+    let ending = ending
+    let strikes = strikes(behind: ending, pace: pace)
     var explanation = Explanation(
-      .course, about: .course(ending, about: subject), in: trace, of: graph, request: playedRequest)
+      .course, about: .course(ending, about: subject), in: trace, of: graph, request: playedRequest, needing: strikes)
     explanation.load = branch.load
     return explanation
+  }
+
+  /// The faults without which the work would not be parked or missing; nil for all. Work that gets done has survived
+  /// every fault, so its story leaves out none.
+  private func strikes(behind ending: RunEnding, pace: @escaping () -> Pace) -> [AnomalyOrigin.Strike]? {
+    guard faults.count > 1, ending.failures.isEmpty,
+      let damage = ending.others.first(where: { [.parked, .lost, .stuck].contains($0.code) })
+    else { return nil }
+    let needed = recipe(of: point.branch).necessaryFaults(for: damage, in: deployment, seed: options.seed, pace: pace)
+    return needed == [] ? nil : needed
   }
 
   public var ending: RunEnding {

@@ -57,13 +57,33 @@ extension LabSession {
   }
 
   /// The anomaly that first breaks an expectation on the present branch.
-  public var firstFailure: Riddle? {
+  public var firstFailure: Riddle? { failuresInOrder.first.map { .anomaly($0.code, subject: $0.subject) } }
+
+  /// What the story of a failing branch is about: its first failure, unless the design has that without any fault.
+  /// Then it is the first failure or missing work that the faults cause, although that may break no expectation.
+  ///
+  /// Cost: some runs, if the branch has faults and several anomalies.
+  public func leadingFailure(pace: @escaping () -> Pace = { .goOn }) -> Riddle? {
+    let (branch, failures) = (branches[point.branch], failuresInOrder)
+    let missing = branch.judgement.anomalies.filter { !$0.isExcused && [.lost, .stuck].contains($0.code) }
+    let all = (failures + missing.map { FailureID($0, in: deployment.graph) }).withoutRepeats
+    guard !failures.isEmpty, all.count > 1, branch.tracedSteps == nil else { return firstFailure }
+    let recipe = recipe(of: point.branch)
+    let caused = all.prefix(Self.mostFailuresTried).first {
+      recipe.necessaryFaults(for: $0, in: deployment, seed: options.seed, pace: pace) != []
+    }
+    return caused.map { .anomaly($0.code, subject: $0.subject) } ?? firstFailure
+  }
+
+  private var failuresInOrder: [FailureID] {
     let branch = branches[point.branch]
-    let first = branch.judgement.violations.map(\.cause).min {
+    let causes = branch.judgement.violations.map(\.cause).sorted {
       branch.anomalyClock.step(of: $0) < branch.anomalyClock.step(of: $1)
     }
-    return first.map { FailureID($0, in: deployment.graph) }.map { .anomaly($0.code, subject: $0.subject) }
+    return causes.map { FailureID($0, in: deployment.graph) }
   }
+
+  private static let mostFailuresTried = 4
 
   /// An anomaly can be asked about even if it breaks nothing.
   private func cause(of riddle: Riddle) -> ViolationCause? {

@@ -91,22 +91,22 @@ struct AccountWording {
     case .abandoned:
       (
         "\(subject) gave up\(about), so an effect that must eventually happen never does",
-        "\(request) ends without an effect that must happen"
+        story?.lacking
       )
     case .skipped:
       (
         "\(subject) finished without an error\(about), but skipped an effect that must happen",
-        "\(request) ends without an effect that must happen"
+        story?.lacking
       )
     case .swallowed:
       (
         "\(subject) went on after a failure\(about), so an effect that must eventually happen never does",
-        "\(request) ends without an effect that must happen"
+        story?.lacking
       )
     case .omitted:
       (
         "\(subject) left out an effect that must happen\(about), and nothing will retry it",
-        "\(request) ends without an effect that must happen"
+        story?.lacking
       )
     case .notRiddenOut: ("accepted work\(about) \(result) at \(subject)", "\(request) was accepted, and \(result)")
     case .lockHeld:
@@ -156,17 +156,17 @@ struct AccountWording {
         "\(row)\(about) became \(state), but its range is \(account.expected ?? "another")",
         "\(row) becomes \(state), outside its range"
       )
-    case .consequenceMissing: ("\(other) holds\(about), but \(expected) does not", "\(other) holds without \(expected)")
+    case .consequenceMissing: ("\(other) holds\(about), but \(expected) does not", story?.damage)
     case .preconditionMissing:
       (
         account.isPremature == true
           ? "\(other) happened\(about) without \(expected)"
           : "\(other) holds\(about) at a moment when \(expected) does not",
-        story?.premature(lacking: expected) ?? "\(other) holds without \(expected)"
+        story?.premature(lacking: expected) ?? story?.damage
       )
     case .forbiddenEffect: ("\(subject) happened\(about), but must never happen", story?.forbidden)
     case .contradiction where account.other == nil: ("\(subject) is inconsistent\(about)", nil)
-    case .contradiction: ("\(other) and \(expected) both hold\(about)", "\(other) and \(expected) both hold")
+    case .contradiction: ("\(other) and \(expected) both hold\(about)", story?.damage)
     case .deadLetter:
       (
         "\(message) went to a dead-letter queue, where it waits for a redrive",

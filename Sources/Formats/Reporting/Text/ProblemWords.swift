@@ -42,9 +42,16 @@ extension Problem {
   /// Nil if it has no blame.
   var usualRemedy: String? { blame == nil ? nil : usual?.sentence }
 
-  var usual: UsualRemedy? {
-    let code = violation?.code ?? scenario.flatMap { run in run.decisiveAnomaly.map { run.anomalies[$0].code } }
-    return isOpen ? code.map { UsualRemedy(for: blame, against: $0) } : nil
+  var usual: UsualRemedy? { isOpen ? damageCode.map { UsualRemedy(for: blame, against: $0) } : nil }
+
+  /// What to do about it by hand, also if the file declares it; nil if nothing is known to help.
+  package var remedyWords: String? {
+    (damageCode.map { UsualRemedy(for: blame, against: $0).words } ?? diagnostic?.hint)?.unquoted
+  }
+
+  private var damageCode: AnomalyCode? {
+    violation?.code
+      ?? scenario.flatMap { run in run.decisiveAnomaly.map { run.anomalies[$0].code } ?? run.failures.first?.code }
   }
 
   /// A few words for a list: the damage of its run and where the work ends, or else its subject.

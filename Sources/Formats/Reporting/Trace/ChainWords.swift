@@ -11,7 +11,7 @@ struct ChainWords {
   let chain: CausalChain
   let graph: Graph?
   /// True if the links belong to several requests, and so have to name them.
-  private let namesRequests: Bool
+  let namesRequests: Bool
 
   private var trace: [TraceEvent] { chain.trace }
 
@@ -27,11 +27,13 @@ struct ChainWords {
     let event = trace[link.position]
     let node = shortName(event.node)
     var line = Story.Line(
-      text: "", step: event.step, place: event.place, kind: event.kind == .anomaly ? .failure : event.kind)
+      text: "", step: event.step, place: event.place, site: event.site,
+      kind: event.kind == .anomaly ? .failure : event.kind)
     switch link.role {
     case .event:
       line.text =
-        repetition(link) ?? rowAccess(at: link.position) ?? rowReset(event) ?? decision(event) ?? failure(event)
+        repetition(link) ?? rowAccess(at: link.position) ?? rowReset(event) ?? lostSend(at: link.position) ?? decision(
+          event) ?? failure(event)
         ?? clipped(event.sentence, to: 90)
       if event.verb == .delivered { line.kind = .timer }
     case .fault(let fault):
@@ -142,9 +144,10 @@ struct ChainWords {
     guard event.isOne(of: .foundRow, .missedRow, .writeRefused) else { return nil }
     let row = shortName(event.object)
     var finding =
-      event.verb == .missedRow ? "finds no \(row)" : event.verb == .foundRow ? "reads \(row)" : "finds \(row) changed"
+      event.verb == .missedRow
+      ? "finds no row in \(row)" : event.verb == .foundRow ? "reads \(row)" : "finds \(row) changed"
     if case .state(let state) = event.detail {
-      finding = "finds \(row) \(Int(state) == nil ? "in" : "at") \(shortName(state))"
+      finding = event.verb == .writeRefused ? "finds \(row): \(shortName(state))" : "reads \(row): \(shortName(state))"
     }
     if event.verb == .missedRow { finding += storage(of: event) }
     let stops = trace[(position + 1)...].first { $0.owner == event.owner }?.verb == .stopped
@@ -153,8 +156,18 @@ struct ChainWords {
       return link.position < position && (other.verb, other.site, other.root) == (event.verb, event.site, event.root)
         && other.links.work == event.links.work
     }
-    let result = stops ? ", and stops" : event.verb == .writeRefused ? ", and cannot write it" : ""
+    var result = stops ? ", and stops" : event.verb == .writeRefused ? ", and cannot write it" : ""
+    if result.isEmpty, trace.isIdleRepeat(read: position) { result = ", and does nothing" }
     return "\(worker(event)) \(finding)\(request(of: event))\(isSecond ? " in a second attempt" : "")\(result)"
+  }
+
+  /// Nil if the loss of the message has a line of its own.
+  private func lostSend(at position: Int) -> String? {
+    let event = trace[position]
+    guard event.verb == .sentUnconfirmed, trace.isNeverStored(position),
+      !chain.links.contains(where: { trace[$0.position].message != nil })
+    else { return nil }
+    return "\(shortName(event.node)) sends to \(shortName(event.object)) without waiting, and it never arrives"
   }
 
   private func storage(of event: TraceEvent) -> String { event.isRowInMemory ? " in its memory" : "" }

@@ -1,4 +1,5 @@
 package import Explaining
+public import Primitives
 public import ProgressGraph
 public import Results
 
@@ -10,13 +11,16 @@ public struct Story: Equatable, Sendable {
     public var step: Int
     /// Where it happened. A lost or late message counts as happening at its receiver.
     public var place: Edge.End?
+    /// The step of the design at which it happened, if any. It can be one that the deployment adds.
+    public var site: StepID?
     /// `.fault` for an injected fault, and `.anomaly` for the last line.
     public var kind: TraceEvent.Kind
 
-    package init(text: String, step: Int, place: Edge.End? = nil, kind: TraceEvent.Kind) {
+    package init(text: String, step: Int, place: Edge.End? = nil, site: StepID? = nil, kind: TraceEvent.Kind) {
       self.text = text
       self.step = step
       self.place = place
+      self.site = site
       self.kind = kind
     }
   }

@@ -24,7 +24,7 @@ struct StoryEnding {
       text: AccountWording(account: account, subject: subject, about: "", count: anomaly.count, story: self).brief,
       step: anomaly.code == .overload ? anomaly.step : (event ?? last)?.step ?? 0,
       place: event?.place ?? words.place(named: account.worker ?? anomaly.subject) ?? standing.last?.place,
-      kind: .anomaly)
+      site: event?.site, kind: .anomaly)
   }
 
   var title: String {
@@ -68,6 +68,19 @@ struct StoryEnding {
 
   private func namesChannel(_ name: String) -> Bool {
     if case .channel = words.place(named: name) { true } else { false }
+  }
+
+  /// As a headline has it, with the request if the story has several.
+  var damage: String { anomaly.damage.clause.unquoted + (words.namesRequests ? " for \(request)" : "") }
+
+  /// Names the effects that must happen, and that the request never had.
+  var lacking: String {
+    let done = Set(chain.trace.filter { $0.root == chain.root && $0.isEffect }.map(\.object))
+    let owed = words.graph.map { graph in (graph.expectations.once + graph.expectations.eventually).map { graph[$0] } }
+    let missing = (owed ?? []).withoutRepeats.filter { !done.contains($0) }.map(shortName)
+    // A longer list would mostly have the effects of other kinds of request.
+    let names = (1...3).contains(missing.count) ? enumerated(missing, "or") : "an effect that must happen"
+    return "\(request) ends without \(names)"
   }
 
   var staleWrite: String? { event.map { "\(words.worker($0)) overwrites \(subject) for \(request)" } }

@@ -4,6 +4,7 @@ import LabGraph
 import Primitives
 import ProgressGraph
 public import Remedies
+import Reporting
 public import Results
 import Screen
 import Stepping
@@ -55,6 +56,11 @@ extension AppState {
     let scenario = selectedScenario?.name
     return all.first { failure != nil && $0.witness?.violation.failure == failure }
       ?? all.first { scenario != nil && ([$0] + $0.merged).contains { $0.scenario?.name == scenario } }
+  }
+
+  /// What is usually done about the failure of the story.
+  var usualRemedy: String? {
+    problemOfStory?.remedyWords ?? explainedAnomaly.map { UsualRemedy(for: nil, against: $0.code).words.unquoted }
   }
 
   /// What to draw in the place of this lab; nil unless a fix has the screen.

@@ -10,8 +10,9 @@ struct MapState: PaneState {
   var look = GraphLook()
   private(set) var scene: GraphScene
   private var subject = MapSubject()
-  /// The story whose mentions `subject` has.
+  /// The story whose mentions and narrowed map `subject` has.
   private var told: Story?
+  private var toldSteps: StorySteps?
 
   init(of graph: Graph) {
     let diagram = Diagram(mapOf: graph)
@@ -28,11 +29,13 @@ struct MapState: PaneState {
     let layout = LabLayout(lab)
     subject.story = lab.view == .run && lab.split == nil ? lab.explainedPath : []
     let story = subject.story.isEmpty ? nil : lab.panes.story.why?.story
-    if story != told {
-      told = story
-      look.linksAroundStory = 0
-      let words = Set((story?.lines ?? []).flatMap { $0.text.split { " ,;:()'/".contains($0) } })
-      subject.mentioned = lab.places.filter { words.contains(lab.name(of: $0)[...]) }
+    if story != told { look.linksAroundStory = 0 }
+    if story != told || lab.storySteps != toldSteps || lab.editedPlaces != subject.edited {
+      (told, toldSteps) = (story, lab.storySteps)
+      subject.mentioned = story.map { Self.places(mentionedIn: $0, in: lab) } ?? []
+      subject.narrowedMap = (story == nil ? nil : lab.storySteps).map {
+        scene.whole.narrowed(to: $0, at: subject.story + subject.mentioned, keeping: lab.editedPlaces, in: lab.graph)
+      }
     }
     subject.edited = lab.editedPlaces
     subject.needsMargin = lab.boundaries != nil
@@ -41,6 +44,19 @@ struct MapState: PaneState {
     scene.refresh(
       possible, in: lab.graphSpace(within: layout.mapLimit), spareRows: layout.spareRows, about: subject,
       showing: wantedPlaces(in: lab), glyphs: lab.glyphs)
+  }
+
+  /// A channel is often named like the state that it announces, and then counts only if a line sends to it.
+  private static func places(mentionedIn story: Story, in lab: AppState) -> [Edge.End] {
+    let graph = lab.graph
+    let words = Set(story.lines.flatMap { $0.text.split { " ,;:()'/".contains($0) } })
+    let states = Set(graph.rows.flatMap { row in row.values.map(row.name) })
+    let targets = (lab.storySteps?.lines ?? []).compactMap { $0.flatMap { graph[$0].verb.output } }.map(
+      Edge.End.channel)
+    return lab.places.filter { place in
+      let name = lab.name(of: place)
+      return words.contains(name[...]) && (!states.contains(name) || targets.contains(place))
+    }
   }
 
   /// While the story has the keys, the selection may be left over from another run, and only its line counts.

@@ -62,7 +62,8 @@ extension AppState {
     case .graph, .inspector:
       [step, .playPause, .faultMenu, runs, storyDocking == .docked ? .nextView : .whatIf]
     case .problems, .story:
-      (StoryPane(self).offer == nil ? [] : [.open]) + [.down, .right, .playPause, .faultMenu, .nextView, .sideBySide]
+      (StoryPane(self).offer == nil ? [] : [.open]) + (lesson == nil || focus == .problems ? [.down] : [])
+        + [.right, .playPause, .faultMenu, .nextView, .sideBySide]
         + (graph.scenarios.isEmpty ? [] : [.scenarioMenu]) + [.focusGraph, .whatIf, .focusProgress]
     case .runs: [.down, .branchMenu, .undo]
     case .time: [step, .firstStep, .tip]

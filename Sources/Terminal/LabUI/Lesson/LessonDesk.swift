@@ -1,6 +1,7 @@
 public import Lessons
 public import Primitives
 import ProgressGraph
+import Results
 import Stepping
 
 /// What a learner asks of the lesson beside the lab.
@@ -166,13 +167,28 @@ extension AppState {
     if turn == .reached, play.stage == .done, play.step.solution.last == .check, card != nil, !whatIf.isOpen {
       _ = closeLayer()
     }
+    if turn != nil, play.stage == .done { tellStoryOfStep() }
     guard turn == .step else { return }
+    storyDocking = .closed
+    panes.story = StoryState()
     (layers, playback.isPlaying, isInspecting, isEnlarged, focus, bottom) = ([], false, false, false, .graph, .events)
     select(replica: nil)
     split = nil
     showBoundaries(false)
     if let view = play.step.view { show(view) }
   }
+
+  /// A finished step has no answer left to give away, so its faults get the story that the lab shows for any run.
+  private mutating func tellStoryOfStep() {
+    guard !isInChallenge, graph.logAlone == nil, view == .run, split == nil, focus == .graph, bottom == .events,
+      lesson?.needs(.events) == false, LabLayout(self).dock != nil,
+      digest.faults.contains(where: { $0.start.step <= moment.step })
+    else { return }
+    showStory()
+  }
+
+  /// False where finding the fix is the learner's task, or where Enter goes on to the next step.
+  var offersFixes: Bool { !isInChallenge && lesson?.isStepOver != true }
 
   /// Opens a view that the lesson speaks of.
   public mutating func show(_ view: View) {

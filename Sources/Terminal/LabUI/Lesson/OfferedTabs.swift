@@ -27,6 +27,9 @@ extension LessonStep {
   /// What the learner reads before the step is done.
   var instructions: String { ([text, task, question?.text ?? ""] + hints).joined(separator: " ") }
 
+  /// Such a step wants a problem to open on its story, and not on its events.
+  var speaksOfStory: Bool { instructions.lowercased().split { !$0.isLetter }.contains("story") }
+
   /// Those that it opens, asks for or speaks of.
   var neededViews: [View] {
     let words = instructions.lowercased().split { !$0.isLetter }.map(String.init)

@@ -64,8 +64,6 @@ struct EventsPane {
         TextWidth.cut(names(event.actor), to: actorWidth, glyphs: glyphs), to: actorWidth, glyphs: glyphs) + "  ",
       isPast ? Style(.title) : faded)
     line.append(names(requestNames.naming(event).text), isPast ? event.kind.style : faded)
-    // Dimming alone would not tell what has yet to happen.
-    if position == (present ?? -1) + 1 { line.append("  (later, from here on)", faded) }
     return line
   }
 

@@ -14,7 +14,7 @@ struct LogLegend {
 
   /// The help lists them too: on a map, the same squares mean something else.
   static func entryMarks(_ glyphs: GlyphSet) -> [(short: String, long: String)] {
-    [(glyphs.pick("■", "#"), "committed"), (glyphs.pick("□", "o"), "stored"), ("~", "not synced")]
+    [(glyphs.pick("■", "#"), "committed"), (glyphs.pick("□", "o"), "not committed"), ("~", "not synced")]
   }
 
   /// Explains what is visible: the table of entries, the boxes above the lanes, or both.

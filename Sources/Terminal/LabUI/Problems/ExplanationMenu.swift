@@ -1,4 +1,5 @@
 import Explaining
+import GraphDrawing
 import LabEngine
 import LabGraph
 import ProgressGraph
@@ -57,6 +58,9 @@ extension AppState {
     guard let first = why.story.lines.compactMap(\.place).first else { return [] }
     return why.story.lines.reduce(into: []) { path, line in path.append(line.place ?? path.last ?? first) }
   }
+
+  /// What the story on the map is about.
+  var storySteps: StorySteps? { explainedPath.isEmpty ? nil : panes.story.why?.storySteps }
 
   /// The position in `explainedPath` of the story's selected line.
   var selectedStoryLine: Int? { explainedPath.isEmpty ? nil : panes.story.cursor(at: moment.step) }

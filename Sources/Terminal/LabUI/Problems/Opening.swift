@@ -103,6 +103,12 @@ extension AppState {
     if !LabLayout.hasRoomForInspector(width) { isInspecting = false }
   }
 
+  /// Gives the story the dock and the keys, also in a lesson.
+  mutating func showStory() {
+    storyDocking = .docked
+    focus(on: .story)
+  }
+
   /// Shows the story of the present run, with the keys.
   public mutating func openStory(of problem: Riddle?) {
     problems.select(row: nil)

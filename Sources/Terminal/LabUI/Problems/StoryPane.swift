@@ -86,10 +86,9 @@ struct StoryPane {
     title = story.title
     for (position, (line, step)) in zip(story.lines, lab.panes.story.steps).enumerated() {
       var text = StyledLine("\(position + 1). ", Style(.accent, bold: true))
-      // At the start the whole story is to be read. Later, one mark divides what has happened from the rest.
+      // At the start the whole story is to be read. Later, what is yet to happen is dim.
       let isAhead = step > now && now > 0
       text.append(lab.machineNames(line.text), isAhead ? Style(.muted) : line.kind.style)
-      if isAhead, lines.last?.step ?? 0 <= now { text.append("  (later)", Style(.muted, dim: true)) }
       lines.append(Line(text: text, step: step, place: line.place))
     }
     cursor = lab.panes.story.cursor(at: now)
@@ -103,10 +102,12 @@ struct StoryPane {
   }
 
   private mutating func addFix(of why: DockedExplanation) {
-    guard !lab.isInChallenge else { return }
+    guard lab.offersFixes else { return }
     let explanation = why.explanation
     guard case .violation = explanation.question else {
-      endings = lab.selectedScenario.map { [[StyledLine($0.summary, Style(.muted))], []] } ?? []
+      if let scenario = lab.selectedScenario, LabLayout(lab).headline == nil || !lab.focus.isAboutProblems {
+        endings = [[StyledLine(scenario.summary, Style(.muted))], []]
+      }
       // A scenario also fails if it shows less than it declares.
       guard case .course = explanation.question, let problem = lab.problemOfStory else { return }
       endings = [[StyledLine(problem.message.capitalizedFirst + ".", Style(.bad, bold: true))]]
@@ -114,7 +115,13 @@ struct StoryPane {
       return
     }
     guard let edit = explanation.edit else {
-      endings = explanation.advice.map { [[StyledLine($0.withoutEdit, Style(.muted))], []] } ?? []
+      // In a small design the edit arrives at once, and would replace these words before they are read.
+      if why.isAdvised || !lab.busy.isEmpty, let remedy = lab.usualRemedy {
+        let obstacle = explanation.advice.flatMap {
+          $0.obstacle == nil ? nil : StyledLine($0.withoutEdit, Style(.muted))
+        }
+        endings = (obstacle.map { [[.usualRemedy(remedy), $0]] } ?? []) + [[.usualRemedy(remedy)]]
+      }
       offer = ("find a fix", .command(.findFix))
       return
     }

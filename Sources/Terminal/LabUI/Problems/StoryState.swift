@@ -1,3 +1,4 @@
+import GraphDrawing
 import Primitives
 import Remedies
 import Reporting
@@ -10,6 +11,8 @@ import Stepping
 struct DockedExplanation: Sendable {
   let explanation: Explanation
   let story: Story
+  /// Nil where there is nothing to explain.
+  let storySteps: StorySteps?
   /// Of its fix, the longest first.
   let fixWords: [String]
   /// A recording shows it only once the failure has happened.
@@ -20,6 +23,7 @@ struct DockedExplanation: Sendable {
   init(_ explanation: Explanation) {
     self.explanation = explanation
     story = Story(explanation)
+    storySteps = explanation.evidence.map { [story] in StorySteps(of: story, $0.chain, in: $0.graph) }
     fixWords = explanation.edit.flatMap { explanation.advice?.descriptions(of: $0) } ?? []
     isAdvised = explanation.advice != nil
   }
@@ -45,6 +49,13 @@ struct StoryState: PaneState {
   /// The step of each line. The last line of missing work has no event of its own.
   var steps: [Int] {
     (why?.story.lines ?? []).reduce(into: []) { steps, line in steps.append(max(steps.last ?? 0, line.step)) }
+  }
+
+  /// By line: how it has gone, or that it has yet to happen.
+  func marks(at step: Int) -> [StepMark] {
+    zip(why?.story.lines ?? [], steps).map { line, own in
+      own > step ? .notReached : [.failure, .fault].contains(line.kind) ? .failed : .done
+    }
   }
 
   /// The selected line of the story; nil before its first.

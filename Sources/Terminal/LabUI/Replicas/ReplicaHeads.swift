@@ -34,7 +34,7 @@ struct ReplicaHeads {
 
   private func draw(_ part: LogPart, at point: Point, width: Int, into grid: inout Grid) {
     let shorter: [LogPart: [String]] = [
-      .uses: ["uses"], .ordersAndStores: ["both"], .keepsMetadata: ["metadata", "meta"],
+      .uses: ["uses"], .ordersAndStores: ["copies"], .keepsMetadata: ["metadata", "meta"],
     ]
     let names = [part.words] + shorter[part, default: []]
     let name = names.first { $0.count <= width } ?? names[names.count - 1]

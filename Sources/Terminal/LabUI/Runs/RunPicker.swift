@@ -1,4 +1,5 @@
 import LabEngine
+import Lessons
 import Primitives
 import ProgressGraph
 import Reporting
@@ -100,7 +101,7 @@ extension AppState {
     let commands = open(run: id)
     switch id {
     case .problem:
-      if problems.selected?.command == nil, lesson == nil { focus(on: .story) }
+      if lesson == nil ? problems.selected?.command == nil : lesson?.play.step.speaksOfStory == true { showStory() }
       return lesson == nil || problems.selected?.command != nil ? commands : []
     case .scenario(let position): return [.startScenario(position)]
     case .own(let branch): return [.switchBranch(branch)]

@@ -66,7 +66,7 @@ struct MatrixView {
 
   private func listLines(_ ranking: OutageRanking, selected: Int, in area: Rect) -> [StyledLine] {
     let entries = ranking.entries
-    let help = "\(selected + 1) of \(entries.count), worst first. Left and right name each node that suffers."
+    let help = "Left and right name each node that suffers."
     let notes = (showsSentence ? headline : StyledLine(help, Style(.muted)))
       .wrapped(to: area.width, indent: 0, glyphs: glyphs)
     let width = min(max(8, area.width / 3), entries.map { displayWidth($0.name) }.max() ?? 0)

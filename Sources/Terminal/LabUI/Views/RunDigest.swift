@@ -1,3 +1,4 @@
+import Explaining
 import GraphDrawing
 import LabEngine
 import Primitives
@@ -103,7 +104,7 @@ struct KeptViews: Sendable {
   fileprivate let branch: Int
   fileprivate let events: Int
   fileprivate let digest: RunDigest
-  /// The request that the user chose; nil shows the one that went worst.
+  /// The request that the user chose; nil shows that of the failure in the story, or else the one that went worst.
   fileprivate(set) var request: Int?
   /// The selected row of the waterfall; nil is the row that went worst.
   private(set) var row: Int?
@@ -135,7 +136,11 @@ extension AppState {
   var digest: RunDigest { currentViews?.digest ?? RunDigest(history.events, of: graph) }
 
   /// The index in the digest of the request that the map and the Requests view show.
-  var shownRequest: Int { currentViews?.request ?? digest.worstRequest }
+  var shownRequest: Int {
+    if let chosen = currentViews?.request { return chosen }
+    let told = explainedAnomaly == nil ? nil : explanation?.evidence?.chain.root
+    return digest.requests.firstIndex { $0.root == told } ?? digest.worstRequest
+  }
 
   /// Nil if the run has no request.
   var waterfall: Waterfall? {

@@ -13,7 +13,7 @@ extension AppState {
       return StyledLine(fitting(invitations(to: decision), in: room - 1), Style(.accent, bold: true))
     }
     if focus.isAboutProblems, !explainedPath.isEmpty {
-      return StyledLine("Numbers show where each line of the story happens.", Style(.muted))
+      return StyledLine(storySummary, Style(.plain))
     }
     guard let words = progressWords, words.isActive, let room = LabLayout(self).headline?.width else {
       return troubleLine ?? StyledLine(graph.summary, Style(.muted))
@@ -22,6 +22,13 @@ extension AppState {
     let trouble = troubleLine?.pieces.last.map { [.init("  ", .plain), $0] } ?? []
     let rest = room - 1 - TextWidth.of(StyledLine(pieces: trouble).text, glyphs: glyphs)
     return StyledLine(pieces: [.init(fitting(words.position, in: rest), Style(.title, bold: true))] + trouble)
+  }
+
+  /// The run of the story in one sentence: the summary of its scenario, or else the headline of its entry.
+  var storySummary: String {
+    let scenario = selectedScenario ?? graph.scenarios.first { $0.name == problems.selected?.problem?.scenario?.name }
+    if let summary = scenario?.summary, !summary.isEmpty { return summary }
+    return problems.selected?.problem?.blame == nil ? graph.summary : problems.selected?.entry?.plainWords ?? ""
   }
 
   /// Says where the request is stored and what a crash would do: in one row, or in three with its position.

@@ -9,26 +9,37 @@ import Text
 extension AppState {
   private static let riskKey = Key.character("i")
 
-  /// - Parameter fix: nil if no edit was found.
-  mutating func offer(_ fix: ProblemFix?, for problem: Problem) {
-    guard beginEditing(), let draft = whatIf.draft else { return }
-    var menu = Menu(title: "Fix: \(problem.plainWords)", items: [])
-    if let fix, let edited = draft.adopting(fix.edit, fix.title) {
-      menu.page.add([StyledLine("Fixes: \(Self.names(of: fix.ends))", Style(.good, bold: true))])
-      for caution in fix.cautions { menu.page.add([StyledLine(caution, Style(.warning))]) }
-      for line in fix.fix.notes.lines { menu.page.add([line]) }
-      menu.page.add(rows: Self.diffLines(of: fix.edit))
-      menu.items = [Menu.Item(keyName: "Enter", label: fix.title, effect: .edit(.show(.done(edited))), hint: "accept")]
-    } else {
-      let help = problem.help.map { " The report's advice: \($0)." } ?? ""
-      menu.page.add([StyledLine("No edit was found that ends it.\(help)")])
+  mutating func offer(_ fix: ProblemFix, for problem: Problem) {
+    guard beginEditing() else { return }
+    guard let edited = whatIf.draft?.adopting(fix.edit, fix.title) else {
+      notice = "the fix that was found no longer fits the design"
+      return
     }
-    let risk = draft.accepting([problem])
-    if risk.isPossible {
-      let label = "accept the risk, with a reason"
-      menu.items.append(Menu.Item(key: Self.riskKey, label: label, effect: .edit(.show(risk)), hint: "accept the risk"))
-    }
+    let accept = Menu.Item(keyName: "Enter", label: fix.title, effect: .edit(.show(.done(edited))), hint: "accept")
+    var menu = Menu(title: "Fix: \(problem.plainWords)", items: [accept] + riskItems(for: problem))
+    menu.page.add([StyledLine("\(fix.claim): \(Self.names(of: fix.ends))", Style(.good, bold: true))])
+    for caution in fix.cautions { menu.page.add([StyledLine(caution, Style(.warning))]) }
+    for line in fix.fix.notes.lines { menu.page.add([line]) }
+    menu.page.add(rows: Self.diffLines(of: fix.edit))
     openBelow(.menu(menu))
+  }
+
+  /// Says what to do by hand. Enter leads to the editor, and only its own key accepts the risk.
+  mutating func offerRemedy(for problem: Problem, _ missing: MissingFix) {
+    let label = "edit the design yourself"
+    let edit = Menu.Item(keyName: "Enter", label: label, effect: showsEditPanel ? nil : .action(.whatIf), hint: "edit")
+    var menu = Menu(title: missing.title, items: [edit] + riskItems(for: problem))
+    let place = (problem.blame?.span ?? problem.span).map { ", at line \($0.line)" } ?? ""
+    menu.page.add([StyledLine(problem.plainWords + place + ".", Style(.bad, bold: true))])
+    if let remedy = problem.remedyWords { menu.page.add([.usualRemedy(remedy)]) }
+    menu.page.add([StyledLine(missing.explanation, Style(.muted))])
+    openBelow(.menu(menu))
+  }
+
+  private mutating func riskItems(for problem: Problem) -> [Menu.Item] {
+    guard beginEditing(), let risk = whatIf.draft?.accepting([problem]), risk.isPossible else { return [] }
+    let label = "accept the risk, with a reason"
+    return [Menu.Item(key: Self.riskKey, label: label, effect: .edit(.show(risk)), hint: "accept the risk")]
   }
 
   /// Lists the parts of a remedy, as long as one is left to accept.

@@ -90,9 +90,10 @@ struct WhatIfPanel {
   private var coupling: StyledLine {
     guard let change = stage.coupling else { return StyledLine() }
     func figure(_ was: String, _ now: String) -> String { was == now ? now : "\(now) (was \(was))" }
-    let needed = figure(String(change.needed.was), String(change.needed.now))
+    let others = change.needed.now == 0 ? "no other node" : counted(change.needed.now, "other node")
+    let needed = others + (change.needed.was == change.needed.now ? "" : " (was \(change.needed.was))")
     let availability = figure(percentage(change.availability.was), percentage(change.availability.now))
-    return StyledLine("must be up for \(clipped(change.node, to: 24)): \(needed); availability: \(availability)")
+    return StyledLine("\(clipped(change.node, to: 24)) needs \(needed); availability: \(availability)")
   }
 
   /// New problems come first, because they are the reason not to write an edit.

@@ -178,7 +178,10 @@ import Testing
       guard let word = verdict(in: lab.screen.lines[0]) else { continue }
       let text = try file()
       if checked[text] == nil { checked[text] = try checkedVerdict() }
-      #expect(word == checked[text], "\(text)\n\(lab.screen.text)")
+      // The lab reads a saved file only once that has been quiet for a moment.
+      try lab.wait(until: "has the verdict of\n\(text)") {
+        verdict(in: lab.screen.lines[0]).map { $0 == checked[text] } ?? true
+      }
       shown.insert(word)
     }
     return shown

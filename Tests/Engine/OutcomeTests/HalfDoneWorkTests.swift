@@ -34,9 +34,9 @@ import Testing
     }
   }
 
-  @Test(arguments: ["1s", "never"])
-  func `a call that a crash has cut off is owed, even if its error would be ignored`(restart: String) throws {
-    let design = Self.design("{effect: pack}, {call: depot, on_error: ignore}")
+  @Test(arguments: ["1s", "never"], ["", lookup])
+  func `a call that a crash cuts off is owed, even if its error is ignored`(restart: String, first: String) throws {
+    let design = Self.design(first + "{effect: pack}, {call: depot, on_error: ignore}")
     #expect(try JudgedRun(design, "{crash: shop, before: depot, restart: \(restart)}").outcome.contains(.partial))
   }
 

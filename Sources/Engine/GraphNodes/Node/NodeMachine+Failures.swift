@@ -25,11 +25,9 @@ extension NodeMachine {
     guard verb.isBlock || !units[unit].compensation.isRunning,
       let fallback = fallback(among: verb.catches, for: reason, unit)
     else { return failUnit(unit, step, reason, into: &out) }
-    if verb.isBlock {
-      out.observe(.control(units[unit].work, step, .caught(reason)))
-    } else if verb.onError == .ignore {
-      return completeStep(unit, into: &out)
-    }
+    // Any other error of a call is observed with that call.
+    if verb.isBlock || reason == .poisoned { out.observe(.control(units[unit].work, step, .caught(reason))) }
+    if !verb.isBlock, verb.onError == .ignore { return completeStep(unit, into: &out) }
     units[unit].next = self[programOf: unit].errorTarget(of: step, fallback) ?? units[unit].position + 1
     recordStep(unit, into: &out)
   }

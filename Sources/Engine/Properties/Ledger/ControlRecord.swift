@@ -4,7 +4,7 @@ import ProgressGraph
 
 /// What blocks, people and `busy` have done to the path of one piece of work.
 struct ControlRecord: Sendable {
-  /// The error of the last attempt at a block, in one strand and item.
+  /// The error of the last attempt at a block or a poisoned call, in one strand and item.
   struct BlockError: Sendable {
     let block: StepID
     let strand: StrandPath
@@ -78,7 +78,7 @@ extension WorkRecord {
   /// True if a person has let one of its waits time out.
   var hasMetSilence: Bool { hasTimedOut && !rare.control.silentWaits.isEmpty }
 
-  /// True if the block's `on_error` caught its last error, for the item of this record.
+  /// True if the `on_error` of a block or a poisoned call caught its last error, for the item of this record.
   func hasCaughtError(in block: StepID) -> Bool {
     rare.control.errors.contains { $0.isCaught && $0.block == block && $0.items.agrees(with: unit.items.positions) }
   }

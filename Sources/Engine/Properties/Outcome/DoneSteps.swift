@@ -107,9 +107,8 @@ struct DoneSteps {
       record.hasFailed ? call.onError != .fail : record.outcome == .answered || !call.isAwaited
     }
     let records = evidence.calls(of: work).filter { ledger.calls[$0].step == step }
-    // A poisoned call fails before it is made, and so has no record. Nor has one that an endless outage cut off.
-    let hasGoneOn = work.isFinished && evidence.facts.outage != .forever
-    let wasPoisoned = records.isEmpty && hasGoneOn && evidence.hasHandledFailure(at: step, in: work)
+    // A poisoned call fails before it is made, and so has no record.
+    let wasPoisoned = records.isEmpty && work.hasCaughtError(in: step)
     let own = wasPoisoned ? 1 : records.count { isMade(ledger.calls[$0]) }
     guard own < needed, includesOthers else { return own >= needed }
     let others = ledger.calls.count {

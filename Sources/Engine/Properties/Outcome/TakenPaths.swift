@@ -123,7 +123,7 @@ extension Evidence {
     else { return false }
     // A poisoned call fails before it is made.
     let hasAnswer = work.rare.decisions.contains { $0.choose == step }
-    return !failedCalls(at: step, in: work).isEmpty || facts.neverHeals && begun.contains(step) && !hasAnswer
+    return !failedCalls(at: step, in: work).isEmpty || work.hasCaughtError(in: step) && !hasAnswer
   }
 
   /// A fallback that only logs or stops leaves no trace of the failure. One that sends to an owner's queue parks it.

@@ -24,26 +24,24 @@ struct FixAttempt {
     let isSmall = report.runs <= Self.mostRunsOfSmallDesign
     var fix: ProblemFix?
     var reason: String?
-    let number = checked.numberedEntries.firstIndex(where: entry.isSame).map { $0 + 1 }
-    // Without a blame, as for an overload or an imported design, no replay can choose the edits.
-    var searchesWider = entry.lead.blame == nil
-    if !searchesWider {
+    // Without a blame, as for an overload or an imported design, no replay can choose the edits. In a small draft, one
+    // problem often hides the next, and the user sees what an edit adds before accepting it.
+    if entry.lead.blame == nil || isSmall {
+      fix = FixSearch.fix(
+        for: entry.problems[0], in: report, of: design.loaded, design.fixRequest, crew: Workers.all, pace: timer.pace)
+    }
+    if entry.lead.blame != nil, fix == nil {
       let plan = EntrySearch.plan(
         for: entry, in: checked, of: design.loaded, design.checkOptions(faults: 1), design.fixRequest,
         crew: Workers.all, pace: timer.pace,
         onTrial: { _, _ in if !isSmall { timer.shorten(toSeconds: Self.secondsForCheck) } })
-      fix = ProblemFix(plan, since: report)
+      fix = ProblemFix(plan)
       reason = plan.entry.flatMap { EntryRepairWords($0, of: plan).obstacle }
-      // In a draft, one problem often hides the next. The user sees what such an edit adds before accepting it.
-      searchesWider = fix == nil && plan.entry?.wouldAddProblem == true && isSmall
-    }
-    if searchesWider {
-      fix = FixSearch.fix(
-        for: entry.problems[0], in: report, of: design.loaded, design.fixRequest, crew: Workers.all, pace: timer.pace)
     }
     let missing: MissingFix =
       timer.hasRunOut
-      ? .outOfTime(seconds: timer.secondsGiven, reason: reason, entry: number) : .noEdit(reason: reason)
+      ? .outOfTime(seconds: timer.secondsGiven, reason: reason, entry: checked.number(of: entry))
+      : .noEdit(reason: reason)
     result = fix.map(Result.found) ?? .missing(missing)
   }
 }

@@ -60,7 +60,7 @@ import Testing
       for _ in 0..<20 {
         try lab.wait(for: "problems: ")
         guard lab.screen.text.contains("x fix") else { break }
-        try press("x", until: "Enter accept")
+        try press("x", until: "Fixes: ")
         try press("\r")
       }
       try lab.wait(for: "PASS  problems: 0")

@@ -95,6 +95,9 @@ extension [Problem] {
 extension GraphReport {
   /// The entries that ask for a change. Reports and `fix --entry` number them from 1.
   package var numberedEntries: [ReportEntry] { problems.entries.filter(\.hasNumber) }
+
+  /// Nil for an entry that asks for no change.
+  package func number(of entry: ReportEntry) -> Int? { numberedEntries.firstIndex(where: entry.isSame).map { $0 + 1 } }
 }
 
 extension [ReportEntry] {

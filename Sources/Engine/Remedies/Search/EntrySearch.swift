@@ -24,14 +24,6 @@ package struct EntryRepair: Sendable {
   /// As in `EditReview`, for the edit that is offered.
   package var remaining: [Problem] = []
   package var warnings: [Problem] = []
-
-  /// True if there are edits that end the entry, but they bring another problem.
-  package var wouldAddProblem: Bool {
-    switch obstacle {
-    case .rejected?, .trials(.harm?)?, .trials(.finding?)?: true
-    case .trials?, nil: false
-    }
-  }
 }
 
 /// Searches for the edits that end one entry of a check, and leave the others no worse
@@ -73,8 +65,7 @@ package final class EntrySearch {
     plan.verdict = report.verdict(failOn: request.failOn)
     plan.checkedRuns = report.runs
     plan.coupling = CouplingFacts(original.graph)
-    let position = report.numberedEntries.firstIndex(where: entry.isSame)
-    let repair = EntryRepair(number: position.map { $0 + 1 }, entry: entry)
+    let repair = EntryRepair(number: report.number(of: entry), entry: entry)
     plan.defects = AcceptanceCriteria().defects(among: repair.entry.problems, in: report)
     plan.remaining = plan.defects
     let search = EntrySearch(for: repair, in: report, of: original, options, plan: plan, crew: crew, pace: pace)

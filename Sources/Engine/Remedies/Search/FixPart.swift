@@ -27,9 +27,9 @@ public struct ProblemFix: Sendable {
   public private(set) var isCheckComplete = true
   public let title: String
   public let edit: DesignEdit
-  public private(set) var ends: [Problem]
+  public let ends: [Problem]
   /// The problems that it causes or uncovers.
-  public private(set) var adds: [Problem]
+  public let adds: [Problem]
   public let assumptions: [String]
   /// True if one of its edits is a last resort, such as endless retries or the undo of an email.
   public let isLastResort: Bool
@@ -37,23 +37,27 @@ public struct ProblemFix: Sendable {
 
   public var fix: Fix { whole }
 
-  init(_ fix: Fix, since report: GraphReport) {
+  private init(_ fix: Fix, ends: [Problem], adds: [Problem]) {
     _whole = Boxed(wrappedValue: fix)
     (title, edit) = (fix.changes.isEmpty ? Fix.declarations : fix.changes.title, DesignEdit(fix))
-    ends = report.provenProblems.filter { $0.isMissing(in: fix.report) }
+    (self.ends, self.adds) = (ends, adds)
     assumptions = fix.changes.assumptions
     isLastResort = fix.changes.hasLastResort
-    adds = fix.report.provenProblems.filter { $0.isMissing(in: report) }
+  }
+
+  init(_ fix: Fix, since report: GraphReport) {
+    self.init(
+      fix, ends: report.provenProblems.filter { $0.isMissing(in: fix.report) },
+      adds: fix.report.provenProblems.filter { $0.isMissing(in: report) })
   }
 
   /// The offer of an `EntrySearch`; nil if it has none.
-  package init?(_ plan: FixPlan, since report: GraphReport) {
+  package init?(_ plan: FixPlan) {
     guard let fix = plan.offers.first, let entry = plan.entry?.entry else { return nil }
-    self.init(fix, since: report)
+    // That search adds no error, and two checks that stop early can list other problems by chance.
+    self.init(fix, ends: [entry.lead], adds: [])
     proof = plan.partial.map { $0.isChecked ? .endedInPart : .unchecked } ?? .ended
     isCheckComplete = plan.entry?.searches.last?.rounds.left.isEmpty == true
-    // That search adds no error, and two checks that stop early can list other problems by chance.
-    (ends, adds) = ([entry.lead], [])
   }
 }
 

@@ -16,7 +16,7 @@ package struct RemedyNotes: Sendable {
   /// What the user has to answer with yes before making the edits.
   private(set) var questions: [String]
   /// True if there is no such question, here or above.
-  let isSafe: Bool
+  package let isSafe: Bool
 
   /// - Parameter measured: what runs with and without the remedy have shown; nil if there were none.
   init(_ remedies: [Advice.Remedy], changing behavior: [BehaviorChange] = [], measured: [String]? = nil) {
@@ -54,7 +54,7 @@ package struct RemedyNotes: Sendable {
   /// All of it, without full stops.
   package var sentences: [String] { costSentences + [mark.capitalizedFirst] }
 
-  var costSentences: [String] { priceSentences + practiceLines.map(\.capitalizedFirst) }
+  package var costSentences: [String] { priceSentences + practiceLines.map(\.capitalizedFirst) }
 
   package var priceSentences: [String] { price.isEmpty ? [] : ["Price: " + price.joined(separator: "; ")] }
 

@@ -44,7 +44,7 @@ public struct TriedFix: Sendable {
     session.go(to: .max)
   }
 
-  var noteLines: [StyledLine] { cautionLines + (notes?.lines ?? []) }
+  var noteLines: [StyledLine] { cautionLines + (notes?.lines(besides: cautions) ?? []) }
 
   fileprivate var cautionLines: [StyledLine] { cautions.map { StyledLine($0.filter { $0 != "`" }, Style(.warning)) } }
 }
@@ -92,15 +92,18 @@ struct ShownFix: Sendable {
     let added = edit.patch.hunks.flatMap(\.added).map {
       StyledLine("+ " + $0.drop { $0 == " " }.filter { !$0.isNewline }, Style(.good))
     }
-    let priced = fix.cautionLines + (fix.notes?.linesWithoutPractice ?? [])
+    let priced = fix.cautionLines + (fix.notes?.lines(besides: fix.cautions, withPractice: false) ?? [])
     let head = before + brief
     return [head + added + fix.noteLines, head + fix.noteLines, head + priced, brief + priced]
   }
 }
 
 extension RemedyNotes {
-  var lines: [StyledLine] { sentences.map(Self.line) }
-  var linesWithoutPractice: [StyledLine] { (priceSentences + [mark.capitalizedFirst]).map(Self.line) }
+  /// An edit with a caution is not called safe.
+  func lines(besides cautions: [String] = [], withPractice: Bool = true) -> [StyledLine] {
+    let marks = isSafe && !cautions.isEmpty ? [] : [mark.capitalizedFirst]
+    return ((withPractice ? costSentences : priceSentences) + marks).map(Self.line)
+  }
 
   private static func line(_ sentence: String) -> StyledLine {
     StyledLine(sentence.filter { $0 != "`" }.withFullStop, Style(.warning))

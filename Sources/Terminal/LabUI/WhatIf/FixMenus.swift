@@ -19,7 +19,7 @@ extension AppState {
     var menu = Menu(title: "Fix: \(problem.plainWords)", items: [accept] + riskItems(for: problem))
     menu.page.add([StyledLine("\(fix.claim): \(Self.names(of: fix.ends))", Style(.good, bold: true))])
     for caution in fix.cautions { menu.page.add([StyledLine(caution, Style(.warning))]) }
-    for line in fix.fix.notes.lines { menu.page.add([line]) }
+    for line in fix.fix.notes.lines(besides: fix.cautions) { menu.page.add([line]) }
     menu.page.add(rows: Self.diffLines(of: fix.edit))
     openBelow(.menu(menu))
   }

@@ -16,7 +16,7 @@ extension CrashPreview {
     let shown = added.isEmpty ? all : added
     let remark =
       added.isEmpty ? ", as this run does anyway" : ending.failures.isEmpty ? "; no expectation is broken" : ""
-    let first = shown[0] + (shown.count > 1 ? " (+\(shown.count - 1))" : "")
+    let first = shown[0] + (shown.count > 1 ? ", and more" : "")
     return [shown.joined(separator: "; ") + remark, first + remark, (added.isEmpty ? "still " : "") + first]
   }
 }

@@ -88,7 +88,7 @@ package struct GraphScene: Sendable {
       linksAroundStory: look.linksAroundStory)
     guard key != drawnFor || followsStory && wanted != pagedFor else { return }
     let margin = subject.needsMargin ? 2 : 0
-    // Whoever zooms wants to see more than the story.
+    // An explicit zoom shows all steps.
     let map = look.zoom == nil ? subject.narrowedMap ?? whole : whole
     let fitter = MapFitter(
       map: map, channels: channels, subject: subject, original: first.arrangement, glyphs: glyphs,

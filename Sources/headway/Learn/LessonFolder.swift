@@ -30,7 +30,7 @@ enum LessonFolder {
     }
   }
 
-  /// The folder of a lesson that somebody names by its position, number or name, or by the folder itself.
+  /// The folder of a lesson, selected by its position, number, name or folder.
   static func find(_ wanted: String) throws(CommandFailure) -> String {
     if GraphPaths.exists("\(wanted)/\(Lesson.fileName)") { return wanted }
     let places = try parts().flatMap(\.places)

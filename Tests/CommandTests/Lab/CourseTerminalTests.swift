@@ -6,7 +6,7 @@ import Testing
 /// Lessons of the course in the real lab, by keystrokes alone: what a learner does who takes the hints at their word.
 @Suite struct CourseTerminalTests {
   /// What is typed in one step of a lesson, in order.
-  private enum Deed {
+  private enum Action {
     case keys(String)
     /// Keys that make a branch; the title tells when it is there.
     case breaking(String)
@@ -20,10 +20,10 @@ import Testing
     case search
   }
 
-  private static let crash = Deed.breaking("fc")
+  private static let crash = Action.breaking("fc")
 
   /// Checks the design, and writes the fix of the first of its problems.
-  private static func fixing(problems count: Int) -> [Deed] {
+  private static func fixFirstProblem(problems count: Int) -> [Action] {
     [
       .keys("v"), .seeing("Problems (\(count))"), .keys("1"), .seeing("try the fix"), .keys("\r"), .seeing("write it"),
       .keys("\r"), .seeing("wrote"),
@@ -69,7 +69,7 @@ import Testing
         [.keys(">>"), Self.crash, .keys("G"), .seeing("Why was charge done twice?")],
         [.seeing("+ work: idempotent"), .applying, .keys(">>"), Self.crash, .keys("G")],
         [.applying, .keys(">>"), Self.crash, .answer("no parcel")],
-        [2, 1, 1].flatMap(Self.fixing) + [.keys("v")],
+        [2, 1, 1].flatMap(Self.fixFirstProblem) + [.keys("v")],
       ])
   }
 
@@ -118,14 +118,14 @@ import Testing
   // MARK: Playing
 
   /// - Parameter next: what the next lesson shows, if the learner goes on to it.
-  private func play(_ lesson: String, next: String? = nil, _ steps: [[Deed]]) throws {
+  private func play(_ lesson: String, next: String? = nil, _ steps: [[Action]]) throws {
     let folder = try Folder()
     let terminal = try PseudoTerminal(
       ["learn", Repository.path("Tutorials/\(lesson)")], in: folder.url, columns: 120, rows: 35,
       environment: ["XDG_STATE_HOME": folder.url.path + "/state"])
-    for (position, deeds) in steps.enumerated() {
+    for (position, actions) in steps.enumerated() {
       try terminal.wait(for: "step \(position + 1) of \(steps.count)")
-      for deed in deeds { try perform(deed, on: terminal) }
+      for action in actions { try perform(action, on: terminal) }
       let isLast = position == steps.count - 1
       try terminal.wait(until: "has finished the step") { terminal.screen.text.contains(/Enter next|Right\.|Done\./) }
       try terminal.settle()
@@ -143,8 +143,8 @@ import Testing
     #expect(try folder.text("state/headway/learn.json").contains("\"done\": true"))
   }
 
-  private func perform(_ deed: Deed, on terminal: PseudoTerminal) throws {
-    switch deed {
+  private func perform(_ action: Action, on terminal: PseudoTerminal) throws {
+    switch action {
     case .keys(let keys): terminal.type(keys)
     case .breaking(let keys):
       // The keys before these change the title too.

@@ -24,12 +24,15 @@ public struct RowPicture: Equatable, Sendable {
   public internal(set) var checkpoint: String?
   /// Nil once the row is written again.
   public internal(set) var reset: Reset?
+  /// The name of its state before the first write.
+  private let missing: String
 
   /// - Parameter position: in `Graph.rows`.
   init(ofRow position: Int, in graph: Graph, state: String) {
     let row = graph.rows[position]
     name = graph[row.name]
     owner = row.owner
+    missing = row.name(of: .missing)
     storage = graph.storage(ofRow: position)
     if let range = row.range {
       current = Int32(state).map(String.init) ?? row.name(of: row.initial)
@@ -45,7 +48,7 @@ public struct RowPicture: Equatable, Sendable {
   public var keeping: String? {
     switch storage {
     case .database: nil
-    case .job: checkpoint.map { $0 == "missing" ? "not checkpointed" : "checkpoint: \($0)" } ?? "no rollback"
+    case .job: checkpoint.map { $0 == missing ? "not checkpointed" : "checkpoint: \($0)" } ?? "no rollback"
     case .journal: "in journal"
     case .memory: "in memory"
     }

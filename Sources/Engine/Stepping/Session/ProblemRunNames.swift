@@ -10,8 +10,8 @@ extension Graph {
     let subject = name.dropFirst(code.count + 1).prefix { !",.=".contains($0) }
     let numberless = subject.lastIndex(of: "-").flatMap { Int(subject[$0...]) == nil ? nil : subject[..<$0] }
     return [subject, numberless].compactMap { $0.map(String.init) }.contains { part in
-      node(named: part) != nil || channel(named: part) != nil
-        || steps.contains { $0.label == part || $0.effect.map { self[$0] } == part }
+      node(named: part) != nil || channel(named: part) != nil || names.contains(part)
+        || steps.contains { $0.label == part }
     }
   }
 }

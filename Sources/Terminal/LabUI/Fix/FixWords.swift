@@ -21,6 +21,7 @@ extension Advice {
 
   /// Advice tries few edits, so it cannot say that there is none.
   var withoutEdit: String {
+    if obstacle == .budget { return "A quick search has found no fix, but a longer one may." }
     let reason = obstacle.map { ": \($0.words)" } ?? ""
     return "The quick search has no fix\(reason).".filter { $0 != "`" }
   }

@@ -65,6 +65,7 @@ extension AppState {
       (StoryPane(self).offer == nil ? [] : [.open]) + (lesson == nil || focus == .problems ? [.down] : [])
         + [.right, .playPause, .faultMenu, .nextView, .sideBySide]
         + (graph.scenarios.isEmpty ? [] : [.scenarioMenu]) + [.focusGraph, .whatIf, .focusProgress]
+        + (moment.logs.isEmpty ? [] : [.focusLog])
     case .runs: [.down, .branchMenu, .undo]
     case .time: [step, .firstStep, .tip]
     case .log: [step, .faultMenu, .enlargePane]

@@ -120,7 +120,9 @@ struct LogPane {
 
   func draw(into grid: inout Grid, in area: Rect) {
     let inner = area.cut(left: 1).1
-    guard !logs.isEmpty else { return grid.write(note: "this design has no log", in: area, glyphs: glyphs) }
+    guard !logs.isEmpty else {
+      return grid.write(note: "this design has no log: no queue, topic or durable node", in: area, glyphs: glyphs)
+    }
     let lines = lines(width: inner.width)
     guard !isView else { return ScrolledList(lines).draw(into: &grid, in: inner, glyphs: glyphs) }
     let log = replica(at: cursor ?? 0, width: inner.width)?.log ?? logs[0]

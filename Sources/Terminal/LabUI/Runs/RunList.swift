@@ -49,7 +49,8 @@ struct RunList: Sendable {
   private mutating func addProblems(of lab: AppState) {
     let list = lab.problems
     let key = lab.keys.keyName(of: .check)
-    add(heading: list.errorCount > 0 ? "Problems (\(list.errorCount))" : "Problems")
+    let isGrowing = if case .running = list.status { true } else { false }
+    add(heading: list.errorCount > 0 ? "Problems \(isGrowing ? "so far " : "")(\(list.errorCount))" : "Problems")
     for (position, row) in list.rows.enumerated() {
       rows.append(Row(id: .problem(position), text: "\(row.mark.glyph(lab.glyphs)) \(row.label)", style: row.style))
     }
@@ -64,8 +65,8 @@ struct RunList: Sendable {
   private mutating func addScenarios(of lab: AppState) {
     add(heading: "Scenarios")
     let scenarios = lab.graph.scenarios
-    let hasCalm = scenarios.contains { $0.faults.isEmpty && $0.load == lab.graph.usualLoad }
-    for position in (hasCalm ? [] : [nil]) + scenarios.indices.map(Optional.some) {
+    let hasCalm = scenarios.contains { $0.faults.isEmpty && $0.load.count == lab.graph.usualLoad.count }
+    for position in (hasCalm && lab.selectedRun != .scenario(nil) ? [] : [nil]) + scenarios.indices.map(Optional.some) {
       let name = position.map { scenarios[$0].name }
       let mark =
         name.flatMap { lab.problems.scenarioMarks[$0] }
@@ -117,7 +118,9 @@ extension AppState {
   func isOwnRun(_ branch: Int) -> Bool {
     guard !isRunOfProblem(branch) else { return false }
     guard case .scenario(let position)? = scenario(ofRun: branch) else { return true }
-    return !["calm", position.map { graph.scenarios[$0].name }].contains(history.branches[branch].name)
+    // A name that another run has already gets a number.
+    let name = history.branches[branch].name
+    return !["calm", position.map { graph.scenarios[$0].name }].contains { $0 == name || $0.map { $0 + "-2" } == name }
   }
 
   func isRunOfProblem(_ branch: Int) -> Bool {

@@ -51,6 +51,29 @@ import Testing
         expect: {never: [refund]}
         """),
     Mistake(
+      blame: "repeat", headline: "`report` happens twice if the timer fires in each instance of `nightly`", line: 2,
+      design: """
+        nodes:
+          nightly: {trigger: cron 1d, instances: 2, do: [{effect: report}]}
+        expect: {at_most_once: [report]}
+        """),
+    Mistake(
+      blame: "race", headline: "`stock` leaves its range (-1) if other work overtakes `shop` after `orders`", line: 10,
+      design: """
+        rows: {stock: {by: sku, range: [0, 1], initial: 1}}
+        channels: {orders: {kind: queue, dlq: true, redrive: ops}}
+        nodes:
+          web: {kind: client, do: [{call: shop}]}
+          shop:
+            concurrency: 2
+            do:
+              - tx:
+                  - {read: stock, is: {0: [{stop: sold out}]}}
+                  - {write: stock, add: -1}
+                  - {send: orders}
+          packer: {trigger: orders, do: [{effect: parcel, key: id}]}
+        """),
+    Mistake(
       blame: "repeat", headline: "`mail` happens twice if `mailer` gets `mails` again", line: 4,
       design: """
         channels: {mails: {kind: queue, dlq: true, redrive: ops}}
@@ -190,6 +213,79 @@ import Testing
       let options = command.1.matches(of: /'([^']*)'|(\S+)/).map { String($0.1 ?? $0.2 ?? "") }
       #expect(try Program.run(["run", "a.yaml", "-q"] + options, in: folder.url).status == 1, "\(options)")
     }
+  }
+
+  @Test func `a request that comes again is blamed, with what let it through`() throws {
+    let page = try check(
+      """
+      rows: {cart: {by: cart_id, states: [open, paid, ordered], initial: open}}
+      nodes:
+        web: {kind: client, do: [{call: shop}]}
+        shop:
+          do:
+            - {effect: charge, key: cart_id}
+            - {write: cart, from: [open], to: paid, else: [{stop: paid}]}
+            - choose: {in_stock: [{tx: [{write: order}, {write: cart, to: ordered}]}], sold_out: []}
+        sweep:
+          trigger: cron 10m
+          do: [{scan: cart, in: [paid], older: 1h, do: [{effect: refund, key: cart_id}, {write: cart, to: open}]}]
+      expect: {exclusive: [[order, refund]]}
+      """, "--depth", "faults"
+    ).output.replacing(/\s+/, with: " ")
+    let expected = [
+      "happen if the same `cart_id` comes again after", "a.yaml:6:", "once `shop` has taken `sold_out`",
+      "sweep sets cart to open",
+    ]
+    for words in expected { #expect(page.contains(words), "\(words)\n\(page)") }
+  }
+
+  @Test(arguments: [
+    (
+      """
+      rows: {voucher: {by: id, states: [free, used], initial: free}}
+      nodes:
+        web: {kind: client, do: [{call: shop}]}
+        shop: {do: [{write: voucher, to: used}, {tx: [{write: voucher, to: free}, {fail: sold out}]}]}
+      expect: {ends: {voucher: [free]}}
+      """, "undo `voucher` outside the `tx`"
+    ),
+    (
+      """
+      channels: {clicks: {product: kafka}}
+      nodes:
+        web: {kind: client, do: [{publish: clicks, await: true}]}
+        job: {engine: spark, trigger: clicks, do: [{write: total, key: click_id}]}
+      expect: {once: [total]}
+      """, "have it remembered (`work: idempotent`)"
+    ),
+    (
+      """
+      channels: {jobs: {product: solid_queue, log: {protocol: ideal}, redrive: ops}}
+      nodes:
+        web: {kind: client, do: [{send: jobs}]}
+        worker: {trigger: jobs, do: [{effect: mail, key: id}]}
+      expect: {never: [PARKED]}
+      """, "a sweep that sends it again"
+    ),
+  ])
+  func `advice goes beyond a remedy that the design already has`(design: String, advice: String) throws {
+    let page = try check(design).output.replacing(/\s+/, with: " ")
+    #expect(page.contains(advice), "\(page)")
+  }
+
+  @Test func `a command names the branches of its run`() throws {
+    let design = try #require(Self.mistakes.first { $0.headline.hasSuffix("takes `sold_out`") }).design
+    let orders = [design, design.replacing(/(in_stock: \[\]), (sold_out: .*\])/) { "\($0.2), \($0.1)" }]
+    let choices = try orders.flatMap { try check($0).output.matches(of: /--choose (\S+)/).map(\.1) }
+    #expect(Set(choices).subtracting(["in_stock"]) == ["sold_out"], "\(choices)")
+  }
+
+  @Test func `lint prints no numbers, since fix counts the entries of a check`() throws {
+    let logger = "  logger: {trigger: logs, do: [{effect: line, key: id}]}\n"
+    let design = Self.several.replacing("nodes:\n", with: "  logs: {product: kafka}\nnodes:\n" + logger)
+    try folder.write("a.yaml", design.replacing("{send: notes}", with: "{send: notes}, {publish: logs}"))
+    let page = try Program.run(["lint", "a.yaml"], in: folder.url).output
+    #expect(page.contains("[HW103]") && !page.contains("#"), "\(page)")
   }
 
   @Test func `one setting at two places is one entry, with both damages and places`() throws {

@@ -47,7 +47,7 @@ import Testing
     #expect(try run("diff old.yaml shop.yaml").status == 0 && folder.text("shop.yaml").contains("# Ours."))
   }
 
-  @Test func `an edit is not verified if a failure loses the scenario that declared it`() throws {
+  @Test func `an edit also ends the failure whose scenario no longer declares it`() throws {
     let design = """
       nodes:
         web: {kind: client, do: [{call: shop, retry: 2}]}
@@ -58,11 +58,12 @@ import Testing
       allow: [{rule: HW202, on: shop, because: known}]
       """
     try folder.write("shop.yaml", design)
-    let isVerified = try run("fix shop.yaml --entry 1 --apply 1").status == 0
-    #expect(try isVerified ? run("check shop.yaml").status == 0 : folder.text("shop.yaml") == design)
+    #expect(
+      try run("fix shop.yaml --entry 1 --apply 1").status == 0 && folder.text("shop.yaml").contains("outcome: []"))
+    #expect(try run("check shop.yaml").status == 0)
   }
 
-  @Test func `a verified edit passes the baseline of its check`() throws {
+  @Test func `an edit is refused if it brings a failure that the baseline lacks`() throws {
     let webhook = """
       channels: {events: {product: stripe_webhooks}}
       nodes:
@@ -81,9 +82,9 @@ import Testing
     baseline["known"] = (baseline["known"] as? [[String: Any]])?.filter { $0["subject"] as? String != "portal" }
     try folder.write("known.json", String(decoding: JSONSerialization.data(withJSONObject: baseline), as: UTF8.self))
     try #require(try run("check shop.yaml --baseline known.json").status == 1)
-    let isVerified = try run("fix shop.yaml --entry 1 --baseline known.json --apply 1").status == 0
-    #expect(
-      try isVerified ? run("check shop.yaml --baseline known.json").status == 0 : folder.text("shop.yaml") == webhook)
+    let fix = try run("fix shop.yaml --entry 1 --baseline known.json --apply 1")
+    #expect(fix.status == 1 && fix.output.contains("would bring LOST"), "\(fix.output)")
+    #expect(try folder.text("shop.yaml") == webhook)
   }
 
   @Test func `where warnings fail the check, it says that the defaults of clients are not tried`() throws {

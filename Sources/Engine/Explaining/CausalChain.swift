@@ -101,7 +101,7 @@ public struct CausalChain: Equatable, Sendable {
     let (before, after) = (links.filter { $0.position < fault }, links.filter { $0.position >= fault })
     let telling = before.filter { !trace[$0.position].readsRow || trace[$0.position].place == trace[fault].place }
     let latest = telling.sorted { $0.position > $1.position }
-    return [after.prefix(1), latest.prefix(1), after.dropFirst(), latest.dropFirst()].flatMap(\.self)
+    return [after.prefix(2), latest.prefix(1), after.dropFirst(2), latest.dropFirst()].flatMap(\.self)
   }
 
   /// The open calls from a place down to the work that they wait for, and the faults that hold that up.

@@ -21,6 +21,10 @@ struct DecidingEvents {
 
   private var trace: [TraceEvent] { graph.trace }
   private var reason: AnomalyReason? { anomaly.account?.reason }
+  /// True if something has turned the work from its path. The usual changes of a status before that are no news.
+  private var isDiverted: Bool {
+    hasFault || !guards.isEmpty || ancestors.contains { trace[$0].detail == .failure(.terminal) && isUnfinished($0) }
+  }
 
   init(of anomaly: AnomalyReport, _ events: AnomalyEvents, hasFault: Bool, in graph: CausalGraph) {
     self.anomaly = anomaly
@@ -42,8 +46,8 @@ struct DecidingEvents {
     let troubles = troubles.filter {
       !trace[$0.position].isOne(of: .retrying) || !counted.contains(trace[$0.position].site)
     }
-    return
-      (effects + handover + recount + rowResets + rowAccesses + decisions + troubles + endings + loop + blocker + turns)
+    let changes = effects + handover + reopening + recount + rowResets + rowAccesses
+    return (changes + decisions + troubles + endings + loop + blocker + turns)
       .grouped { Identity(position: $0.position, role: $0.role) }.map { $0[0] }
   }
 
@@ -80,8 +84,6 @@ struct DecidingEvents {
     let changes = events.standing.indices.filter {
       $0 == 0 || Series(trace[events.standing[$0]]) != Series(trace[events.standing[$0 - 1]])
     }.map { events.standing[$0] }
-    // Where something has turned the work from its path, the usual changes of a status before that are no news.
-    let isDiverted = hasFault || !guards.isEmpty
     let latest = changes.grouped { trace[$0].subject }.compactMap(\.last).sorted()
     let shown = reason == .rowCycles ? changes.prefix(3) : (isDiverted ? latest : changes).suffix(isAboutRow ? 4 : 1)
     let standing = shown.map { Link(position: graph.origin(ofWrite: $0), rank: isAboutRow ? .cause : .standingEffect) }
@@ -96,6 +98,16 @@ struct DecidingEvents {
     guard anomaly.code == .saga else { return [] }
     let path = graph.ancestors(of: events.standing, isDirect: true)
     return links(path.filter { trace[$0].isOne(of: .sent, .published) && isUnfinished($0) }.suffix(1), rank: .cause)
+  }
+
+  /// The write by which the first of two requests in conflict, after its own effect, has let the second pass a guard.
+  private var reopening: [Link] {
+    guard anomaly.code == .diverge, let last = events.last, let rival = events.rival,
+      trace[last].root != trace[rival].root
+    else { return [] }
+    let transitions = ancestors.filter { trace[$0].root == trace[last].root && trace[$0].isOne(of: .movedRow) }
+    let earlier = transitions.compactMap { graph.parents[$0].dependency }
+    return links(earlier.filter { $0 > rival && trace[$0].root == trace[rival].root }.suffix(1))
   }
 
   /// The first work on the way to the anomaly that a counter has counted twice.
@@ -126,11 +138,10 @@ struct DecidingEvents {
 
   /// The guards that turned work away, the reads on which the anomaly's events rest, and the writes that decided them.
   private var rowAccesses: [Link] {
-    var reads = [events.last, events.rival].compactMap { $0.flatMap(lastRead) }
+    var reads = [events.last, events.rival].compactMap { $0.flatMap { lastRead(before: $0) } }
     // If the second attempt began after the first had acted, what the first read does not matter.
     if let rival = events.rival, let read = reads.first, read > rival { reads = [read] }
     if anomaly.code == .state {
-      let isDiverted = hasFault || !guards.isEmpty
       reads += events.standing.suffix(2).compactMap { action in
         lastRead(before: action).flatMap { !isDiverted || isOvertaken($0, before: action) ? $0 : nil }
       }
@@ -146,9 +157,7 @@ struct DecidingEvents {
     return (guards + checks + reads + writes).map { Link(position: $0, rank: .cause) }
   }
 
-  private func lastRead(before action: Int) -> Int? { lastRead(before: action, ofSameRow: false) }
-
-  private func lastRead(before action: Int, ofSameRow: Bool) -> Int? {
+  private func lastRead(before action: Int, ofSameRow: Bool = false) -> Int? {
     graph.ancestors(of: [action], isDirect: true).last {
       (trace[$0].readsRow || trace[$0].isOne(of: .scanned)) && (!ofSameRow || trace[$0].isAbout(sameAs: trace[action]))
     }
@@ -164,11 +173,24 @@ struct DecidingEvents {
     // Each test of a repeat scans the trace, and a poller reads thousands of times.
     let lastReads = unfinished == nil ? [] : ancestors.filter { trace[$0].readsRow }.suffix(16)
     let refusals = ancestors.filter { position in
-      guard trace[position].readsRow else { return trace[position].isOne(of: .writeRefused) && isUnfinished(position) }
+      guard trace[position].readsRow else {
+        return trace[position].isOne(of: .writeRefused) && isUnfinished(position) && !isHarmless(refusal: position)
+      }
       guard graph.next(after: position)?.verb != .stopped else { return isUnfinished(position) }
       return lastReads.contains(position) && trace.isIdleRepeat(read: position)
     }
-    return links(refusals).map(\.position)
+    // Work that ignores its error counts as done, so no other work would have repeated it.
+    let swallowing = ignoredErrors.map { trace[$0].links.work }
+    return links(refusals.filter { swallowing.isEmpty || swallowing.contains(trace[$0].links.work) }).map(\.position)
+  }
+
+  /// True if the same request has made this very change, and the refused work goes on or another path has finished.
+  private func isHarmless(refusal: Int) -> Bool {
+    guard trace[refusal].links.isAlreadySet, let write = graph.parents[refusal].dependency,
+      trace[write].root == trace[refusal].root
+    else { return false }
+    let goesOn = graph.next(after: refusal)?.isOne(of: .stopped, .failed, .branchFailed) == false
+    return goesOn || !isUnfinished(write) && trace[write].site != trace[refusal].site
   }
 
   // MARK: Decisions
@@ -186,10 +208,10 @@ struct DecidingEvents {
     }.sorted()
     // A fault or a refused write already says why the effect is missing.
     let isExplained = hasFault || guards.contains { trace[$0].isOne(of: .writeRefused) }
-    let choices = ancestors.filter { isDecidingChoice($0, isExplained: isExplained) }.suffix(2)
+    let choices = ancestors.filter { isDecidingChoice($0, isExplained: isExplained) }
     let heldLock = ancestors.last { reason == .lockHeld && trace[$0].isOne(of: .locked) }
     return links(candidates.filter(decides) + runs.compactMap { $0.dropFirst().first } + [heldLock].compactMap { $0 })
-      + links(Array(choices), rank: .context) + slowAttempt
+      + links(choices, rank: .context).suffix(2) + slowAttempt
   }
 
   /// The last turns of an agent, and the last answers, on the way to the anomaly.
@@ -223,7 +245,7 @@ struct DecidingEvents {
       return event.links.isEarly && graph.receiver(of: event).map(unfinished.ids.contains) != false
     }
     guard isUnfinished(position) else { return false }
-    if event.isOne(of: .acknowledged) { return event.links.isEarly }
+    if event.isOne(of: .acknowledged) { return event.links.isEarly && needsRedelivery(after: position) }
     if event.isOne(of: .replied) { return isEarlyReply(position) }
     if event.isOne(of: .deduplicated, .attached) { return reason == .keyShared || reason == .runShared }
     if event.isOne(of: .stopped) {
@@ -231,6 +253,15 @@ struct DecidingEvents {
       return graph.parents[position].previous.map { !trace[$0].readsRow && !trace[$0].isOne(of: .writeRefused) } ?? true
     }
     return event.isOne(of: .compensating, .skipped)
+  }
+
+  /// False if the work has come to an end that a second delivery would not change.
+  private func needsRedelivery(after acknowledgement: Int) -> Bool {
+    guard let work = trace[acknowledgement].links.work else { return false }
+    let later = trace[acknowledgement...]
+    let steps = later.filter { $0.links.work == work && !$0.isAboutRecord }
+    return steps.isEmpty || later.contains { $0.links.interrupted.contains(work) }
+      || steps.contains { $0.isOne(of: .failed, .timedOut) && $0.detail != .failure(.terminal) }
   }
 
   /// A journal keeps the work of a durable node, however early that replies.
@@ -340,18 +371,24 @@ struct DecidingEvents {
     }
   }
 
-  /// The errors that were ignored, and the last caller that could have tried again.
-  private var endings: [Link] {
-    let final = ancestors.filter {
-      trace[$0].isOne(of: .gaveUp) && isUnfinished($0) && !isHandledLater($0)
-    }
-    let ignored = final.filter { position in
+  /// The calls of unfinished work that have failed for good.
+  private var finalErrors: [Int] {
+    ancestors.filter { trace[$0].isOne(of: .gaveUp) && isUnfinished($0) && !isHandledLater($0) }
+  }
+
+  private var ignoredErrors: [Int] {
+    finalErrors.filter { position in
       !graph.rest(after: position).contains {
         $0.isOne(of: .failed, .branchFailed, .stopped, .compensating, .suspended)
       }
     }
+  }
+
+  /// The errors that were ignored, and the last caller that could have tried again.
+  private var endings: [Link] {
+    let ignored = ignoredErrors
     var found = links(ignored).map { Link(position: $0.position, role: .ignoredError) }
-    if let last = final.last, ignored.last != last, trace[last].detail != .failure(.terminal),
+    if let last = finalErrors.last, ignored.last != last, trace[last].detail != .failure(.terminal),
       graph.next(after: last)?.verb != .stopped,
       !ancestors.contains(where: {
         $0 > last && trace[$0].isAboutRecord && trace[$0].links.work == trace[last].links.work

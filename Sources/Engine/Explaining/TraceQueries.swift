@@ -40,6 +40,13 @@ extension [TraceEvent] {
       }
   }
 
+  /// One of these rows that the request has set, and that it would have set again but for this failure of a `tx`.
+  package func row(leftStandingBy failure: Int, among rows: [String]) -> String? {
+    self[failure].rolledBackRows.filter(rows.contains).first { row in
+      self[..<failure].contains { $0.root == self[failure].root && $0.changesState && $0.object == row }
+    }
+  }
+
   /// The name of a request, such as `web-1`.
   package func name(ofRequest root: UInt64?) -> String? { first { $0.root == root && $0.namesRequest }?.key }
 

@@ -1,3 +1,4 @@
+import Primitives
 public import ProgressGraph
 public import Properties
 
@@ -36,6 +37,8 @@ public struct AnomalyAccount: Hashable, Codable, Sendable {
   public var other: String?
   /// For half-done work (a PARTIAL or SAGA anomaly): the names of the effects that remain applied.
   public var effects: [String] = []
+  /// For missing work: the effects that must happen, and do not.
+  public var missing: [String]?
   /// For a STUCK anomaly: the chain of waits that blocks the work, starting at the outermost caller.
   public var waits: [Wait] = []
   /// In a deadlock, the index of the entry in `waits` that the last entry waits for; nil if there is no cycle.
@@ -60,6 +63,17 @@ public struct AnomalyAccount: Hashable, Codable, Sendable {
     (reason, recovery) = (failure.reason, failure.followsRecovery ? .survived : nil)
     result = failure.result
     expiredRow = ExpiredRow(failure.expiredRow, in: graph)
+  }
+
+  /// - Parameter broken: the expectations that its failure breaks.
+  package mutating func noteMissingEffects(of broken: [Expectation], in graph: Graph) {
+    missing =
+      broken.compactMap { expectation in
+        switch expectation {
+        case .once(let effect), .eventually(let effect): graph[effect]
+        default: nil
+        }
+      }.withoutRepeats
   }
 
   public init(_ reason: AnomalyReason, worker: String? = nil) { (self.reason, self.worker) = (reason, worker) }

@@ -41,6 +41,9 @@ public struct Blame: Equatable, Codable, Sendable {
     case resumes
     case runsAgain
     case secondRequest
+    /// A request has the values of an earlier one (`run.same`) that has long ended, perhaps by this branch.
+    case comesAgain(afterBranch: String?)
+    case firesOnEachInstance
     case replicaCrashes(of: String, isOnly: Bool)
     case unconfirmed(channel: String)
     case acknowledgesEarly
@@ -48,6 +51,15 @@ public struct Blame: Equatable, Codable, Sendable {
     case waitsForever(for: String)
     /// Only one interleaving is known to show it.
     case rareOrder
+  }
+
+  /// A usual remedy that the design already has where it fails, so that advice has to go further.
+  public enum FailedRemedy: Equatable, Codable, Sendable {
+    case key
+    /// The write that would undo this row is in the `tx` that fails.
+    case compensation(row: String)
+    /// That of parked work.
+    case owner
   }
 
   /// A step label that the file does not have, such as `order-2`, and what the file calls that step.
@@ -66,6 +78,7 @@ public struct Blame: Equatable, Codable, Sendable {
   public package(set) var span: SourceSpan?
   /// The product whose default that setting is; nil if the file has it.
   public package(set) var product: String?
+  public package(set) var failedRemedy: FailedRemedy?
   /// The failing run without the faults, holds and choices that it does not need.
   public package(set) var run = RunSpecification(faults: [])
   /// Of the failure in that run.

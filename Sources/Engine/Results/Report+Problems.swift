@@ -142,7 +142,9 @@ extension [Problem] {
       let shown = Set(run.anomalies.map { $0.failure })
       let hosts = indices.filter { index in
         guard let found = self[index].violation, self[index].suppression == problem.suppression else { return false }
-        return shown.contains(found.failure) && (run.passed || found.cause <= cause)
+        // A request that only lacks an effect has no anomaly to compare.
+        let isSameRun = run.passed && run.anomalies.isEmpty && run.faults == found.faults
+        return isSameRun || shown.contains(found.failure) && (run.passed || found.cause <= cause)
       }
       let found = hosts.compactMap { self[$0].violation }
       guard Set(run.violated).isSubset(of: found.flatMap(\.expectations)) else { return nil }

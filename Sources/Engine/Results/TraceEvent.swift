@@ -126,6 +126,8 @@ public struct TraceEvent: Equatable, Codable, Sendable {
     public var callee: String?
     /// True for a call that nobody awaits, and for an acknowledgement that comes before the work.
     public var isEarly = false
+    /// True for a refused write that finds its row in the state that it would set.
+    public var isAlreadySet = false
     /// Of a crash: the work that was under way.
     public var interrupted: [UInt64] = []
 
@@ -170,6 +172,8 @@ public struct TraceEvent: Equatable, Codable, Sendable {
   public var isRowInNode = false
   /// Of a failure: true if its step is in a `tx`, whose writes it takes back.
   public var rollsBack = false
+  /// The rows that this `tx` sets on every path to that step.
+  public var rolledBackRows: [String] = []
   /// True if each instance has its own copy of that row.
   public var isRowInMemory = false
   /// True for a write of a stream job that lasts from now on. The job has seen it since its `stagedRow` event.

@@ -2,7 +2,7 @@
 # flow performs charge
 # flow crashes
 # flow restarts without resuming its open run (on_restart: abandon)
-# charge stays without parcel
+# charge happens without parcel
 nodes:
   web: {kind: client, do: [{call: flow}]}
   flow: {work: durable, on_restart: abandon, do: [{reply: ok}, {effect: charge}, {effect: parcel}]}

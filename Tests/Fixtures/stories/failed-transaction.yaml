@@ -1,6 +1,6 @@
 # Why is voucher stuck in used?
 # shop sets voucher to used
-# shop fails at sold out, so its tx is rolled back
+# shop fails at sold out, and its tx rolls back the undo of voucher
 # voucher stays in used
 rows: {voucher: {by: id, states: [free, used], initial: free}}
 nodes:

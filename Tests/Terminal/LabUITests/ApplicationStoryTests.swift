@@ -109,10 +109,12 @@ import Testing
     let graph = try #require(Lab.load(Array((text + scenario).utf8), file: "saleor.yaml").graph)
     let plan = try #require(Lab.plan(graph, scenario: "sold-out", faults: []))
     let lines = StoryLab(graph, plan).lines
-    #expect(lines.contains { $0.contains("insufficient stock") }, "\(lines)")
-    withKnownIssue("an early acknowledgement is told although nothing crashes") {
-      #expect(!lines.contains { $0.contains("acknowledges before the work") })
-    }
+    let expected = [
+      "completer sets voucher to used", "completer decides on sold_out",
+      "completer fails at insufficient stock, and its tx rolls back the undo of voucher",
+      "voucher is used without order",
+    ]
+    #expect(lines == expected)
   }
 
   @Test func `a timer and an API are joined at the row that they share`() throws {

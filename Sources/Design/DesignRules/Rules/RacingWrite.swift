@@ -109,8 +109,7 @@ enum RacingWrite: Rule {
       let states = listed(untested.map(graph.rows[declared].name))
       return Finding(
         node.name,
-        "\(listed(row)) can become \(states) after `\(node.name)` has read it, "
-          + "and the second read does not skip the same work",
+        "`\(node.name)` does not notice if \(listed(row)) becomes \(states) between its two reads",
         at: .step(race.write), names: row, related: [.init(.step(race.read), "this read holds no lock")],
         fix: "test the same states in the second read, and do no work between the two")
     }

@@ -28,10 +28,13 @@ extension BlameRule {
     let call = before.last { startsRepeat($0, of: step) }.flatMap(self.step(of:))
     let (id, blamed) = sites.repetition(of: step, calledAt: call)
     var blame = blame(id, if: .runsAgain, at: blamed)
+    if graph[blamed].verb.key != nil, graph[blamed].verb.ownEffect != nil { blame.failedRemedy = .key }
     if run.finding.anomaly?.reason == .repeatedForValue, !isRepeatedByOneRequest(step) {
       blame.condition = .secondRequest
     } else if let (condition, handler) = before.reversed().lazy.compactMap({ restart(of: step, by: $0) }).first {
       (blame.condition, blame.handler) = (condition, handler)
+    } else if graph[graph[step].handler].isFiredByTimer, isRepeatedByInstances(step) {
+      blame.condition = .firesOnEachInstance
     }
     return blame
   }
@@ -48,6 +51,10 @@ extension BlameRule {
 
   private func isRepeatedByOneRequest(_ step: StepID) -> Bool {
     trace.count { $0.isEffect && $0.site == step && $0.root == run.root } > 1
+  }
+
+  private func isRepeatedByInstances(_ step: StepID) -> Bool {
+    trace.filter { $0.isEffect && $0.site == step && $0.root == run.root }.map(\.actor).withoutRepeats.count > 1
   }
 
   /// True for the call whose request has repeated the step.

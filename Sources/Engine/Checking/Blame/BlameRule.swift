@@ -86,16 +86,32 @@ struct BlameRule {
       if case .fail(let reason, _) = graph[exit].verb {
         condition = branch.map { .takes(branch: $0.name) } ?? .fails(reason: graph[reason])
       }
-      return blame(Blame.ID(.path, at: sites.site(of: exit)), if: condition, at: exit)
+      var blame = blame(Blame.ID(.path, at: sites.site(of: exit)), if: condition, at: exit)
+      let failure = trace.firstIndex { $0.rollsBack && $0.site == exit }
+      let row = failure.flatMap { trace.row(leftStandingBy: $0, among: run.violation.failure.members) }
+      blame.failedRemedy = row.map { .compensation(row: $0) }
+      return blame
     }
     let repetition = repetition
     if let repetition, repetition.condition != .secondRequest { return repetition }
-    guard let (step, branch) = decidingBranch else {
-      var blame = repetition ?? other
-      blame.id = Blame.ID(.path, at: other.id.site)
-      return blame
-    }
-    return blame(Blame.ID(.path, at: "\(sites.site(of: step)) \(branch)"), if: .takes(branch: branch), at: step)
+    let branch = decidingBranch()
+    let id = Blame.ID(.path, at: branch.map { "\(sites.site(of: $0.step)) \($0.name)" } ?? other.id.site)
+    let taken = branch.map { self.blame(id, if: .takes(branch: $0.name), at: $0.step) }
+    var blame = lateRequest ?? taken ?? repetition ?? other
+    blame.id = id
+    return blame
+  }
+
+  /// A branch may end the first request, but the mistake is that the second gets through. Its place is the first step
+  /// that takes it for a repeat, or else the damage.
+  private var lateRequest: Blame? {
+    guard run.specification.distance != nil, code != .dup else { return nil }
+    let requests = trace.filter { $0.isOne(of: .started) }.compactMap(\.root)
+    let skipped = trace.first { $0.isOne(of: .deduplicated) && $0.root == requests.last }.flatMap(step(of:))
+    let branch = decidingBranch { $0.root == requests.first }
+    return Blame(
+      other.id, if: .comesAgain(afterBranch: branch?.name), in: branch.map { sites.owner(of: $0.step) },
+      at: skipped.map(sites.span(of:)) ?? other.span)
   }
 
   /// The `fail` steps and refused writes that have cut work short, those of the damaged request first.
@@ -123,9 +139,10 @@ struct BlameRule {
   }
 
   /// The last `choose` at which another branch avoids the failure.
-  private var decidingBranch: (step: StepID, name: String)? {
+  private func decidingBranch(where isTried: (TraceEvent) -> Bool = { _ in true }) -> (step: StepID, name: String)? {
     let decisions = trace.filter(\.isDecision)
-    let taken = decisions.indices.filter { decisions[$0].isOne(of: .chose) }.grouped { decisions[$0].site }
+    let taken = decisions.indices.filter { decisions[$0].isOne(of: .chose) && isTried(decisions[$0]) }
+      .grouped { decisions[$0].site }
     for positions in taken.reversed().prefix(Self.mostDecisionsTried) {
       let event = decisions[positions.first { decisions[$0].root == run.root } ?? positions[0]]
       guard let step = step(of: event), case .choose(let choose) = graph[step].verb else { continue }
@@ -154,6 +171,10 @@ struct BlameRule {
     guard run.faults.isEmpty else { return nil }
     let step = run.holds.lazy.compactMap(\.point.step).first(where: sites.has)
     var blame = step.map { self.blame(other.id, if: .faults, at: $0) } ?? other
+    // A hold can wait at any step between the read and the commit. The mistake is at the row.
+    if let step, graph[step].row == nil, let write = damagingStep, graph[write].row != nil {
+      blame.span = sites.span(of: write)
+    }
     blame.id = Blame.ID(.race, at: step.flatMap { graph[$0].rowName }.map { graph[$0] } ?? run.violation.subject)
     return blame
   }
@@ -165,12 +186,16 @@ struct BlameRule {
     let id = Blame.ID(.other, at: "\(code.rawValue) \(run.violation.subject)")
     if let step = fault?.step, sites.has(step) { return blame(id, if: .faults, at: step) }
     // The line of an expectation says nothing about the cause.
+    let target = fault?.kind.targets.first.flatMap(sites.span(of:))
+    return Blame(id, if: .faults, at: damagingStep.map(sites.span(of:)) ?? target ?? run.violation.span)
+  }
+
+  /// The step of the anomaly, or else the last that has changed what it is about.
+  private var damagingStep: StepID? {
     let members = run.violation.failure.members
     let changes = trace.filter { $0.kind == .effect || $0.isRepeat }
     let last = changes.last { $0.root == run.root && members.contains($0.object) }.flatMap(step(of:))
-    let step = run.finding.anomaly?.site.flatMap { sites.has($0) ? $0 : nil } ?? last
-    let target = fault?.kind.targets.first.flatMap(sites.span(of:))
-    return Blame(id, if: .faults, at: step.map(sites.span(of:)) ?? target ?? run.violation.span)
+    return run.finding.anomaly?.site.flatMap { sites.has($0) ? $0 : nil } ?? last
   }
 }
 

@@ -86,6 +86,9 @@ extension Blame {
     var shown = failure.violation
     shown.describe(failure.finding, in: graph)
     (run, account) = (failure.specification, shown.account)
+    if shown.code == .parked, graph.channel(named: shown.subject).flatMap({ graph[$0].redrive }) != nil {
+      failedRemedy = .owner
+    }
     let broken = failure.finding.expectations
     isStated = broken.contains { !$0.isImplied }
     field = broken.lazy.compactMap { $0.field(in: graph) }.first.map { graph[$0] }

@@ -1,3 +1,4 @@
+import Explaining
 import GraphNodes
 import LabEngine
 import Primitives
@@ -72,20 +73,36 @@ final class ShrunkFailure {
     return run
   }
 
-  /// The fewest forced choices that repeat this very run. They take a replay each.
+  /// The fewest forced choices that repeat this very run, by name if that is possible. They take a replay each.
   func fewestChoices() -> ForcedChoices {
     let ordinals = plan.choices.entries.map(\.ordinal)
     guard !ordinals.isEmpty, let steps = replay(plan)?.steps else { return violation.choices }
-    var least = plan
-    let singles = (2...Self.mostChoicesTried).contains(ordinals.count) ? ordinals.reversed().map { [$0] } : []
-    for dropped in [ordinals] + singles where !least.choices.entries.isEmpty {
-      var fewer = least
-      for ordinal in dropped { fewer.choices[ordinal] = nil }
-      // Another branch could fail for another reason, and would seldom take as many steps.
-      guard let replay = replay(fewer), replay.steps == steps else { continue }
-      if shown(by: replay) != nil { least = fewer }
+    // Another branch could fail for another reason, and would seldom take as many steps.
+    func repeatsRun(_ choices: ForcedChoices) -> Bool {
+      var other = plan
+      other.choices = choices
+      return replay(other).map { $0.steps == steps && shown(by: $0) != nil } ?? false
     }
-    return least.choices
+    var least = plan.choices
+    let singles = (2...Self.mostChoicesTried).contains(ordinals.count) ? ordinals.reversed().map { [$0] } : []
+    for dropped in [ordinals] + singles where !least.entries.isEmpty {
+      var fewer = least
+      for ordinal in dropped { fewer[ordinal] = nil }
+      if repeatsRun(fewer) { least = fewer }
+    }
+    guard !least.entries.isEmpty else { return least }
+    let taken = trace.filter(\.isDecision).map(\.object)
+    let name = { (entry: ForcedChoices.Entry) in taken.dropFirst(entry.ordinal - 1).first }
+    let forced = least.entries.compactMap(name).withoutRepeats
+    // The last keeps the numbers of the choices that differ from the first.
+    let named = [forced, taken.withoutRepeats, Array(forced.prefix(1))].withoutRepeats.map { branches in
+      var choices = least
+      choices.branches = branches
+      for entry in least.entries where name(entry).map(branches.contains) == true { choices[entry.ordinal] = nil }
+      return choices
+    }
+    // A name with a space or a sign cannot be typed.
+    return named.first { ForcedChoices($0.text)?.branches == $0.branches && repeatsRun($0) } ?? least
   }
 
   private func dropNeedlessFaults() {

@@ -234,6 +234,7 @@ extension ViolationReport {
     count = finding.anomaly?.count ?? 1
     origin = finding.anomaly.map { AnomalyOrigin($0) } ?? finding.failure.map { AnomalyOrigin($0) }
     account = finding.anomaly?.account(in: graph) ?? finding.failure.map { AnomalyAccount($0, in: graph) }
+    account?.noteMissingEffects(of: finding.expectations, in: graph)
   }
 }
 

@@ -27,7 +27,9 @@ public struct UsualRemedy: Sendable {
 
   /// - Parameter blame: nil for a run that has none, which gets the remedy of its anomaly.
   public init(for blame: Blame?, against code: AnomalyCode) {
-    self = blame.flatMap { Self.of($0, against: code) } ?? Self.of(code, or: .allBut([]))
+    let usual = blame.flatMap { Self.of($0, against: code) } ?? Self.of(code, or: .allBut([]))
+    let words = blame?.failedRemedy.map(Self.words(beyond:)) ?? usual.words
+    self.init(words, see: usual.patterns, usual.kinds, or: usual.others)
   }
 
   /// True if one of these edits answers the mistake, and the rest only complete it, as a key does a retry.
@@ -63,7 +65,7 @@ public struct UsualRemedy: Sendable {
     case .path where code == .dup || blame.condition == .faults: of(code, or: .allBut(againstFaults))
     case .path where blame.run.distance != nil:
       Self(
-        "keep a final state in a row, and refuse a request that comes again after it", see: ["row"],
+        "store a final state, and refuse a request that comes again after it", see: ["row"],
         [.transition, .conditionalWrite], or: .allBut(againstFaults))
     case .path:
       Self(
@@ -85,14 +87,17 @@ public struct UsualRemedy: Sendable {
       Self(
         "exactly-once output (`guarantee`), or a `key` on what the job does outside", see: ["idempotency key"],
         [.exactlyOnce, .guarantee] + keys, or: .only([.version, .readCommitted, .recorded, .storedRow, .transition]))
+    case .repetition where blame.condition == .firesOnEachInstance:
+      Self(
+        "one timer for all instances (`every` in place of `cron`), or a `key` for each firing", see: ["trigger"],
+        [.durableTimer] + keys, or: .only([.durable, .lock]))
     case .repetition:
       Self(
         "an idempotency key (`key` on the step), which its receiver has to honour", see: ["idempotency key"],
         keys + [.transaction, .transactional], or: .allBut(againstFaults + [.queue, .event, .retry, .undo]))
     case .weakLog:
       Self(
-        "a broker with several `replicas` that `sync` their writes, or a sweep that sends it again",
-        see: ["log", "sweep"],
+        "a broker with `replicas` that `sync` their writes, or a sweep that sends it again", see: ["log", "sweep"],
         [.log, .sync, .sweep], or: .only([]))
     case .unconfirmed:
       Self(
@@ -122,6 +127,14 @@ public struct UsualRemedy: Sendable {
     return Self(
       "\(first) with a key until it succeeds, or a sweep that finishes the work", see: ["retry", "sweep"],
       [.retry, .timeouts, .deliveries, .sweep], or: others)
+  }
+
+  private static func words(beyond remedy: Blame.FailedRemedy) -> String {
+    switch remedy {
+    case .key: "keep the step's `key` the same in each attempt, and have it remembered (`work: idempotent`)"
+    case .compensation(let row): "compensation: undo `\(row)` outside the `tx`, since the failure rolls that back"
+    case .owner: "a sweep that sends it again, or a higher `max_deliveries` if the product retries this failure"
+    }
   }
 
   // MARK: By anomaly

@@ -33,6 +33,8 @@ extension LabSession {
         return Explanation(.untraced(after: traced))
       }
       var anomaly = cause.report(in: deployment.graph)
+      let broken = branch.judgement.violations.filter { $0.cause == cause }.map(\.expectation)
+      anomaly.account?.noteMissingEffects(of: broken, in: deployment.graph)
       let necessary = recipe(of: point.branch)
         .necessaryFaults(for: anomaly.failure, in: deployment, seed: options.seed, pace: pace)
       anomaly.origin?.necessaryFaults = necessary

@@ -113,7 +113,13 @@ struct EventTranslator: Sendable {
       if event?.detail == .failure(.conflict), let storage = observation.step.flatMap(graph.rowStorage) {
         event?.isRowInNode = storage != .database
       }
-      if event?.verb == .failed { event?.rollsBack = observation.step.flatMap(graph.transaction(around:)) != nil }
+      if event?.verb == .failed, let step = observation.step, let transaction = graph.transaction(around: step) {
+        let earlier = graph.blocks(around: step).flatMap(\.steps).filter {
+          $0 < step && graph[$0].row?.change != nil && graph.transaction(around: $0) == transaction
+        }
+        event?.rollsBack = true
+        event?.rolledBackRows = earlier.compactMap { graph[$0].rowName }.map { graph[$0] }
+      }
       return event
     case .observed(let machine, .load(let observation)): return self.event(for: observation, at: lane(machine))
     case .observed(let machine, .log(.becameLeader(let epoch))):

@@ -25,6 +25,9 @@ struct LinkRecorder: Sendable {
     if case .acknowledged(let record) = observation, let consumer = record.consumer {
       links.isEarly = graph[consumer].acknowledgement.isEarly
     }
+    if case .row(let access) = observation, access.outcome == .refused {
+      links.isAlreadySet = graph[access.step].row?.change == .set(RowState(raw: access.state))
+    }
     guard let work = links.work else { return links }
     if case .arrived = observation { open[machine, default: []].append(work) }
     if observation.endsAttempt, let position = open[machine]?.firstIndex(of: work) {

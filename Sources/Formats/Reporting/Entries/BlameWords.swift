@@ -1,4 +1,5 @@
 import Explaining
+import LabEngine
 import Primitives
 import ProgressGraph
 import Results
@@ -29,6 +30,8 @@ extension Blame {
     case .resumes: "\(actor) resumes after a crash"
     case .runsAgain: "\(actor) runs again"
     case .secondRequest: "\(actor) runs for a second request"
+    case .comesAgain: "\(sameValues) comes again after \(run.distance?.written ?? "the first request")"
+    case .firesOnEachInstance: "the timer fires in each instance of \(actor)"
     case .replicaCrashes(let owner, let isOnly): "\(isOnly ? "the only" : "a") replica of \(quotedName(owner)) crashes"
     case .unconfirmed(let channel): "an unconfirmed send to \(quotedName(channel)) is lost"
     case .acknowledgesEarly:
@@ -47,6 +50,16 @@ extension Blame {
     if case .takes(let branch) = condition, event.isOne(of: .chose) { return event.object == branch }
     return event.span == span && event.isOne(of: .failed, .overwrote) && [.path, .race].contains(id.kind)
   }
+
+  /// What else its run needs, to follow the words of its cause; nil for nothing.
+  var circumstanceWords: String? {
+    guard case .comesAgain(let branch) = condition else {
+      return run.distance.map { " and \(sameValues) again after \($0.written)" }
+    }
+    return branch.map { ", once \(quotedName(handler ?? "a node")) has taken \(quotedName($0)) for the first request" }
+  }
+
+  private var sameValues: String { "the same " + enumerated((run.same ?? []).map(quotedName)) }
 
   private var length: String? { run.faults.withoutHolds.first.flatMap { $0.value("for") ?? $0.restart } }
 

@@ -40,8 +40,8 @@ struct EntryList {
   private var layouts: [Layout] {
     let told = Self.told(among: entries)
     var layouts: [Layout] = [told.map { ($0, .outlineAndRemarks) }, told.map { ($0, .outlineAndSource) }]
-    let kept = told.map { $0.glimpse?.count ?? 0 }
-    for position in told.indices.sorted(by: { (kept[$0], $0) > (kept[$1], $1) }) {
+    let lost = told.map(\.lostInGlimpse)
+    for position in told.indices.sorted(by: { (lost[$0], $1) < (lost[$1], $0) }) {
       layouts.append(layouts[layouts.count - 1])
       layouts[layouts.count - 1][position].size = .glimpseAndSource
     }

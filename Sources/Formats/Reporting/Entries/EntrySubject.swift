@@ -51,8 +51,7 @@ struct BlamedRuns: EntrySubject {
   var heading: String { lead.title }
 
   var placeRemark: String {
-    let fields = enumerated((lead.blame?.run.same ?? []).map(quotedName))
-    let later = lead.blame?.run.distance.map { " and the same \(fields) again after \($0.written)" } ?? ""
+    let later = lead.blame?.circumstanceWords ?? ""
     let origin = lead.blame?.product.map { ", a default of \(quotedName($0))" } ?? ""
     return (["\(origin), with \(lead.causeWords)\(later)"] + (entry?.placeWords ?? [])).joined(separator: "; ")
   }
@@ -90,7 +89,8 @@ struct BlamedRuns: EntrySubject {
 
   /// The copies of an anchor are on the line that it names already.
   var summary: String {
-    ([lead.title] + (entry?.lineWords ?? []) + comparisons.map { "\($0.label): \($0.text)" }).joined(separator: "; ")
+    let lines = entry?.lineWords(omitting: entry?.linesOfOtherDamages ?? []) ?? []
+    return ([lead.title] + lines + comparisons.map { "\($0.label): \($0.text)" }).joined(separator: "; ")
   }
 }
 
@@ -135,7 +135,7 @@ struct AlikeProblems: EntrySubject {
   var briefHelp: String? { nil }
 
   var summary: String {
-    let others = entry?.lineWords ?? (problems.count > 1 || lead.span?.file != nil ? ["at \(places)"] : [])
+    let others = entry?.lineWords() ?? (problems.count > 1 || lead.span?.file != nil ? ["at \(places)"] : [])
     return ([words] + others + [lead.expiry].compactMap(\.self)).joined(separator: "; ")
   }
 

@@ -32,6 +32,8 @@ extension ReportEntry {
     }
   }
 
+  var linesOfOtherDamages: [Int] { otherViolations.compactMap(\.blame?.span?.line) }
+
   /// One for each further damage.
   private var otherViolations: [ViolationReport] {
     let violations = problems.compactMap(\.violation) + problems.flatMap(\.consequences)
@@ -54,11 +56,12 @@ extension ReportEntry {
   var placeWords: [String] {
     let copies = problems.compactMap(\.blame).filter { $0.span == lead.span && $0.id.kind != .repetition }
     let handlers = copies.compactMap(\.handler).withoutRepeats.dropFirst().map(quotedName)
-    return lineWords + (handlers.isEmpty ? [] : ["also in \(enumerated(Array(handlers)))"])
+    return lineWords() + (handlers.isEmpty ? [] : ["also in \(enumerated(Array(handlers)))"])
   }
 
-  var lineWords: [String] {
-    let lines = otherPlaces.map(\.span.line).filter { $0 != lead.span?.line }.withoutRepeats.map(String.init)
+  func lineWords(omitting named: [Int] = []) -> [String] {
+    let others = otherPlaces.map(\.span.line).filter { $0 != lead.span?.line && !named.contains($0) }
+    let lines = others.withoutRepeats.map(String.init)
     return lines.isEmpty ? [] : ["also line\(lines.count == 1 ? "" : "s") \(lines.joined(separator: ", "))"]
   }
 

@@ -83,7 +83,9 @@ struct CheckText {
     // A mistyped name may be the cause of all other entries.
     let entries = folded.filter(\.lead.hasMistypedName) + folded.filter { !$0.lead.hasMistypedName }
     ProblemEntry.shareRemarks(among: entries)
-    for (position, entry) in zip(1..., entries) { entry.showsNumber = entry.number != position }
+    // `fix` counts the entries of a check, and not those of the rules alone.
+    let isNumbered = report.command == .check
+    for (position, entry) in zip(1..., entries) { entry.showsNumber = isNumbered && entry.number != position }
     var rows = allRows
     let hasFailingRuns = !EntryList.told(among: entries).isEmpty
     let room = (hasFailingRuns ? Self.mostFailingLines : Self.mostLines) - StyledText.height(of: rows.write)
@@ -92,14 +94,17 @@ struct CheckText {
     if let sizes, !hasFailingRuns || !isCramped {
       write(entries, sizes, to: &text)
     } else {
-      for entry in entries { entry.showsNumber = true }
+      for entry in entries { entry.showsNumber = isNumbered }
+      ProblemEntry.shareRemarks(among: EntryList.told(among: entries))
       var list = EntryList(entries: entries, report: report)
       rows.isBrief = !list.fits(within: room)
       list.isSpaced = !rows.isBrief
       list.write(within: Self.mostFailingLines - StyledText.height(of: rows.write), to: &text)
     }
     rows.write(to: &text)
-    return rows.briefExtent
+    let hasNumbers = entries.contains { $0.showsNumber && $0.number != nil }
+    let remarks = [rows.briefExtent, hasNumbers ? "#1: `fix --entry 1`" : nil].compactMap(\.self)
+    return remarks.isEmpty ? nil : remarks.joined(separator: "; ")
   }
 
   private func write(_ entries: [ProblemEntry], _ sizes: [ProblemEntry.Size], to text: inout StyledText) {

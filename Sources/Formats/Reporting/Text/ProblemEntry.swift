@@ -82,11 +82,7 @@ final class ProblemEntry {
       ? AlikeProblems(problems: problems, entry: first) : BlamedRuns(problems: problems, entry: first)
   }
 
-  /// The first entry also says what the numbers are for.
-  private var numberSuffix: String {
-    guard showsNumber, let number else { return "" }
-    return number == 1 ? " (#1: `fix --entry 1`)" : " (#\(number))"
-  }
+  private var numberSuffix: String { number.flatMap { showsNumber ? " (#\($0))" : nil } ?? "" }
 
   func write(_ size: Size, in report: Report, to text: inout StyledText) {
     switch size {
@@ -200,8 +196,9 @@ final class ProblemEntry {
       let isShort = advice.remedies.count == 1 || edits.count <= Self.longestLine
       let remarks = advice.notes.omitting(said)
       let fix = withRemarks || isShort ? edits : count
-      let hasRoom = withRemarks || remarks.isSafe || "\(fix); \(remarks.mark)".count <= Self.longestLine
-      notes.add("fix", "\(fix); \(hasRoom ? remarks.mark : "-v has a question")")
+      // An entry above may have had no room for a question that the two share.
+      let hasRoom = !remarks.questions.isEmpty && "\(fix); \(remarks.mark)".count <= Self.longestLine
+      notes.add("fix", "\(fix); \(withRemarks || remarks.isSafe || hasRoom ? remarks.mark : "-v says what to check")")
       for sentence in withRemarks ? remarks.costSentences : [] { notes.add("", sentence) }
       notes.add("help", lead.hint)
     } else {
@@ -252,8 +249,10 @@ final class ProblemEntry {
   /// Kept, because an entry is written in several sizes to find one that fits.
   private lazy var storyLines = tellStory()
   private lazy var outline = events([4], within: Self.longestOutline) ?? events([3], within: .max) ?? []
+  /// How many events of the story its `glimpse` lacks.
+  var lostInGlimpse: Int { outline.count - (glimpse?.count ?? 0) }
   /// As much of the story as one line holds; nil if that is less than half of its events.
-  private(set) lazy var glimpse = events(outline.count > 2 ? [4, 3, 2] : [2, 1], within: Self.longestLine)
+  private lazy var glimpse = events(outline.count > 2 ? [4, 3, 2] : [2, 1], within: Self.longestLine)
 
   /// The first of these numbers of events that takes at most `length` characters.
   private func events(_ counts: [Int], within length: Int) -> [String]? {
@@ -294,6 +293,7 @@ final class ProblemEntry {
 
   /// Leaves each remark to the first error that has it. The advice of a warning may be cut for lack of room.
   static func shareRemarks(among entries: [ProblemEntry]) {
+    entries.first?.said = []
     for (above, entry) in zip(entries, entries.dropFirst()) {
       entry.said = above.said + (above.lead.severity == .error ? above.remarks : [])
     }

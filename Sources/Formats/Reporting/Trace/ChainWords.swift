@@ -12,12 +12,16 @@ struct ChainWords {
   let graph: Graph?
   /// True if the links belong to several requests, and so have to name them.
   let namesRequests: Bool
+  /// The only client, where no trace is at hand to show what a name such as `web-1` stands for.
+  private let unnamedClient: String?
 
   private var trace: [TraceEvent] { chain.trace }
 
-  init(_ chain: CausalChain, graph: Graph?) {
+  init(_ chain: CausalChain, graph: Graph?, standsAlone: Bool = false) {
     self.chain = chain
     self.graph = graph
+    let clients = standsAlone ? chain.trace.filter { $0.isOne(of: .started) }.map(\.node).withoutRepeats : []
+    unnamedClient = clients.count == 1 ? clients[0] : nil
     namesRequests = chain.links.map { chain.trace[$0.position] }.contains {
       ![nil, chain.root].contains($0.root) && $0.verb != .scanned
     }
@@ -31,10 +35,9 @@ struct ChainWords {
       kind: event.kind == .anomaly ? .failure : event.kind)
     switch link.role {
     case .event:
-      line.text =
-        repetition(link) ?? rowAccess(at: link.position) ?? rowReset(event) ?? lostSend(at: link.position) ?? decision(
-          event) ?? failure(event)
-        ?? clipped(event.sentence, to: 90)
+      let aboutRow = rowAccess(at: link.position) ?? rowReset(event)
+      let aboutWork = lostSend(at: link.position) ?? decision(event) ?? failure(at: link.position)
+      line.text = repetition(link) ?? aboutRow ?? aboutWork ?? clipped(event.sentence, to: 90)
       if event.verb == .delivered { line.kind = .timer }
     case .fault(let fault):
       line.text = text(ofFault: fault, shownBy: event, isShared: link.count > 1)
@@ -59,7 +62,11 @@ struct ChainWords {
     return line
   }
 
-  func name(of root: UInt64?) -> String { trace.name(ofRequest: root).map(shortName) ?? "the request" }
+  func name(of root: UInt64?) -> String {
+    guard let name = trace.name(ofRequest: root) else { return "the request" }
+    guard let client = unnamedClient, name.hasPrefix(client + "-") else { return shortName(name) }
+    return namesRequests ? "request " + name.dropFirst(client.count + 1) : "the request"
+  }
 
   func place(named name: String) -> Edge.End? {
     let owner = name.withoutInstance
@@ -86,6 +93,10 @@ struct ChainWords {
     if event.verb == .did, event.object == event.node { return "\(node) handles the call" }
     if let name = event.eventName, chain.members.contains(name) {
       return "\(node) \(event.verb == .sent ? "sends" : "publishes") \(shortName(name)) to \(object)"
+    }
+    // The label of a second call has a number that the file does not.
+    if event.verb == .called, let graph, let call = call(of: event) {
+      return "\(node) calls \(shortName(graph.title(of: call.handler)))"
     }
     let verbs: [TraceEvent.Verb: String] = [
       .wrote: "writes", .sent: "sends to", .published: "publishes to", .chose: "decides on", .called: "calls",
@@ -238,12 +249,16 @@ struct ChainWords {
     return phrases[event.verb]
   }
 
-  private func failure(_ event: TraceEvent) -> String? {
+  private func failure(at position: Int) -> String? {
+    let event = trace[position]
     guard case .failure(let reason) = event.detail else { return nil }
     let node = shortName(event.node)
     let target = callee(of: event)
     let isCall = event.verb == .gaveUp
     let step = event.object.isEmpty ? "" : " at \(shortName(event.object))"
+    if reason == .terminal, let row = trace.row(leftStandingBy: position, among: chain.members) {
+      return "\(node) fails\(step), and its tx rolls back the undo of \(shortName(row))"
+    }
     return switch reason {
     case .timedOut: "\(node) times out" + (isCall ? " on \(target)" : step) + timeout(of: event)
     case .refused: isCall ? "\(target) refuses the call from \(node)" : "\(node) is refused\(step)"
@@ -284,7 +299,7 @@ struct ChainWords {
   /// - Parameter isShared: true if it hits several instances of a node.
   private func text(ofFault position: Int, shownBy event: TraceEvent, isShared: Bool) -> String {
     let fault = trace[position]
-    let actor = if isShared, case .node = fault.place { shortName(fault.node) } else { shortName(fault.actor) }
+    let actor = if isShared, case .node = fault.place { shortName(fault.node) } else { machine(fault.actor) }
     let object = shortName(fault.object)
     let amount = TracePrinter.Parts(fault, .current).detail
     let duration = trace.end(ofFault: position).map { trace[$0].time - fault.time }
@@ -311,6 +326,12 @@ struct ChainWords {
       .duplicated: "the network duplicates \(message(sentAt: fault.cause))",
     ]
     return phrases[fault.verb] ?? "\(actor) \(fault.text)"
+  }
+
+  /// `replica 2 of mails` for `mails/log/2`.
+  private func machine(_ name: String) -> String {
+    let parts = name.split(separator: "/").map(String.init)
+    return parts.count == 3 && parts[1] == "log" ? "replica \(parts[2]) of \(shortName(parts[0]))" : shortName(name)
   }
 
   private func message(sentAt position: Int?) -> String {

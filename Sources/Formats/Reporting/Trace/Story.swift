@@ -41,7 +41,8 @@ public struct Story: Equatable, Sendable {
   static func outline(of anomaly: AnomalyReport, in trace: [TraceEvent], blamed blame: Blame?, limit: Int) -> [String] {
     let chain = CausalChain(to: anomaly, in: trace, as: (limit, { blame?.isShown(by: $0) ?? false }))
     // The headline has the anomaly, so its line is the first to go.
-    let lines = Story(of: anomaly, chain, graph: nil).lines.prefix(limit).map(\.text)
+    let words = ChainWords(chain, graph: nil, standsAlone: true)
+    let lines = Story(of: anomaly, in: words).lines.prefix(limit).map(\.text)
     let actors = Set(trace.map { shortName($0.node) + " " })
     return zip([""] + lines, lines).map { previous, line in
       let actor = line.prefix { $0 != " " } + " "
@@ -50,7 +51,11 @@ public struct Story: Equatable, Sendable {
   }
 
   package init(of anomaly: AnomalyReport, _ chain: CausalChain, graph: Graph?) {
-    let words = ChainWords(chain, graph: graph)
+    self.init(of: anomaly, in: ChainWords(chain, graph: graph))
+  }
+
+  private init(of anomaly: AnomalyReport, in words: ChainWords) {
+    let chain = words.chain
     let ending = StoryEnding(anomaly: anomaly, words: words)
     let causes = chain.links.map(words.line)
     var last = ending.line

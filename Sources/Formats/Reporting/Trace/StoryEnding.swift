@@ -75,11 +75,8 @@ struct StoryEnding {
 
   /// Names the effects that must happen, and that the request never had.
   var lacking: String {
-    let done = Set(chain.trace.filter { $0.root == chain.root && $0.isEffect }.map(\.object))
-    let owed = words.graph.map { graph in (graph.expectations.once + graph.expectations.eventually).map { graph[$0] } }
-    let missing = (owed ?? []).withoutRepeats.filter { !done.contains($0) }.map(shortName)
-    // A longer list would mostly have the effects of other kinds of request.
-    let names = (1...3).contains(missing.count) ? enumerated(missing, "or") : "an effect that must happen"
+    let missing = (account.missing ?? []).map(shortName)
+    let names = missing.isEmpty ? "an effect that must happen" : enumerated(missing, "or", limit: 3)
     return "\(request) ends without \(names)"
   }
 
@@ -108,13 +105,14 @@ struct StoryEnding {
     guard !done.isEmpty else { return "\(subject) is left half done" }
     let nouns = standing.map { ($0.isOne(of: .sent, .published) ? "the message in " : "") + shortName($0.object) }
       .withoutRepeats
-    let kept = enumerated(nouns, limit: 3) + (done.count == 1 ? " stays" : " stay")
-    let missing = members.count > 1 ? members.filter { !done.contains($0) } : skipped
-    if !missing.isEmpty, missing.allSatisfy(namesChannel) {
-      return "\(kept), but no message reaches \(enumerated(missing.map(shortName), limit: 3))"
-    }
-    return kept
-      + (missing.isEmpty ? ", and the rest is never done" : " without \(enumerated(missing.map(shortName), limit: 3))")
+    let (names, ending) = (enumerated(nouns, limit: 3), done.count == 1 ? "s" : "")
+    let owed = (account.missing ?? []).filter { !done.contains($0) }
+    let lacked = owed.isEmpty ? skipped : owed
+    let missing = members.count > 1 ? members.filter { !done.contains($0) } : lacked
+    guard !missing.isEmpty else { return "\(names) stay\(ending), and the rest is never done" }
+    let rest = enumerated(missing.map(shortName), limit: 3)
+    if missing.allSatisfy(namesChannel) { return "\(names) stay\(ending), but no message reaches \(rest)" }
+    return "\(names) happen\(ending) without \(rest)"
   }
 
   func wait(_ wait: AnomalyAccount.Wait) -> String {

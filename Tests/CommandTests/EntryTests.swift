@@ -273,6 +273,26 @@ import Testing
     #expect(page.contains(advice), "\(page)")
   }
 
+  @Test(arguments: [
+    """
+    rows: {order: {by: id, states: [new, pending, paid], initial: new}}
+    nodes:
+      web: {kind: client, do: [{call: shop}]}
+      shop: {do: [{write: order, to: pending}, {tx: [{write: order, to: paid}, {fail: declined}]}]}
+    expect: {ends: {order: [new, paid]}}
+    """,
+    """
+    nodes:
+      web: {kind: client, do: [{call: shop}]}
+      shop: {do: [{effect: charge, key: request_id}]}
+    expect: {at_most_once: [{charge: order_id}]}
+    """,
+  ])
+  func `a forward write is no undo, and a second request is no retry`(design: String) throws {
+    let check = try check(design, "--format", "json")
+    #expect(check.status == 1 && !check.output.contains("outside the `tx`") && !check.output.contains("remembered"))
+  }
+
   @Test func `a command names the branches of its run`() throws {
     let design = try #require(Self.mistakes.first { $0.headline.hasSuffix("takes `sold_out`") }).design
     let orders = [design, design.replacing(/(in_stock: \[\]), (sold_out: .*\])/) { "\($0.2), \($0.1)" }]
@@ -378,6 +398,7 @@ import Testing
     #expect(lines.count <= 60 && lines.count { $0.hasPrefix("error[") || $0.hasPrefix("warning[") } == 8, "\(page)")
     #expect(page.contains("sets order to paid") && !page.contains("sets order to submitted"), "\(page)")
     #expect(page.contains("seen: payment performs charge → crashes"), "\(page)")
+    #expect(page.contains("#1: `fix --entry 1`") && !page.contains("as above") && !page.contains("web-"), "\(page)")
   }
 
   @Test func `GitLab gets an issue for each entry, and one for a check that was cut short`() throws {

@@ -47,7 +47,7 @@ struct DecidingEvents {
       !trace[$0.position].isOne(of: .retrying) || !counted.contains(trace[$0.position].site)
     }
     let changes = effects + handover + reopening + recount + rowResets + rowAccesses
-    return (changes + decisions + troubles + endings + loop + blocker + turns)
+    return (changes + blamed + decisions + troubles + endings + loop + blocker + turns)
       .grouped { Identity(position: $0.position, role: $0.role) }.map { $0[0] }
   }
 
@@ -197,6 +197,19 @@ struct DecidingEvents {
 
   private func isUnfinished(_ position: Int) -> Bool {
     trace[position].links.work.map { unfinished?.ids.contains($0) == true } ?? false
+  }
+
+  /// The branch or the stale write that a check has blamed.
+  private var blamed: [Link] {
+    guard let condition = anomaly.origin?.condition else { return [] }
+    let all = trace.indices.filter { position in
+      let event = trace[position]
+      return event.isOne(of: .chose) && event.object == condition.branch
+        || event.isOne(of: .overwrote) && condition == .overwrites(row: event.object)
+    }
+    let shown = all.first { trace[$0].root == anomaly.origin?.root } ?? all.first
+    // The last line of a stale write is that write.
+    return shown.flatMap { $0 == events.last ? nil : [Link(position: $0)] } ?? []
   }
 
   /// What lets work disappear or run twice without an error.

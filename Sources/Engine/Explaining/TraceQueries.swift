@@ -40,9 +40,9 @@ extension [TraceEvent] {
       }
   }
 
-  /// One of these rows that the request has set, and that it would have set again but for this failure of a `tx`.
+  /// One of these rows that the request has set, and that it would have reset but for this failure of a `tx`.
   package func row(leftStandingBy failure: Int, among rows: [String]) -> String? {
-    self[failure].rolledBackRows.filter(rows.contains).first { row in
+    self[failure].rolledBackResets.filter(rows.contains).first { row in
       self[..<failure].contains { $0.root == self[failure].root && $0.changesState && $0.object == row }
     }
   }

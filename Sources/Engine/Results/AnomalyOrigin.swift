@@ -20,6 +20,8 @@ public struct AnomalyOrigin: Equatable, Codable, Sendable {
   public let step: Int
   /// The faults that it needs; nil if it needs all.
   public package(set) var necessaryFaults: [Strike]?
+  /// That of its blame. Only replays can tell which branch or stale write of the run has mattered.
+  public package(set) var condition: Blame.Condition?
 
   package init(_ anomaly: Anomaly) {
     root = anomaly.root

@@ -51,6 +51,12 @@ public struct Blame: Equatable, Codable, Sendable {
     case waitsForever(for: String)
     /// Only one interleaving is known to show it.
     case rareOrder
+
+    /// The branch of a `choose` without which the damage does not happen; nil if it needs none.
+    public var branch: String? {
+      if case .comesAgain(let branch) = self { return branch }
+      return if case .takes(let branch) = self { branch } else { nil }
+    }
   }
 
   /// A usual remedy that the design already has where it fails, so that advice has to go further.
@@ -58,7 +64,7 @@ public struct Blame: Equatable, Codable, Sendable {
     case key
     /// The write that would undo this row is in the `tx` that fails.
     case compensation(row: String)
-    /// That of parked work.
+    /// The parked work has a `redrive` owner.
     case owner
   }
 

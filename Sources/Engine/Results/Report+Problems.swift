@@ -143,8 +143,9 @@ extension [Problem] {
       let hosts = indices.filter { index in
         guard let found = self[index].violation, self[index].suppression == problem.suppression else { return false }
         // A request that only lacks an effect has no anomaly to compare.
-        let isSameRun = run.passed && run.anomalies.isEmpty && run.faults == found.faults
-        return isSameRun || shown.contains(found.failure) && (run.passed || found.cause <= cause)
+        let hasSameFaults = run.passed && run.anomalies.isEmpty && run.faults == found.faults
+        if hasSameFaults { return found.expectations.contains(where: run.violated.contains) }
+        return shown.contains(found.failure) && (run.passed || found.cause <= cause)
       }
       let found = hosts.compactMap { self[$0].violation }
       guard Set(run.violated).isSubset(of: found.flatMap(\.expectations)) else { return nil }

@@ -172,8 +172,8 @@ public struct TraceEvent: Equatable, Codable, Sendable {
   public var isRowInNode = false
   /// Of a failure: true if its step is in a `tx`, whose writes it takes back.
   public var rollsBack = false
-  /// The rows that this `tx` sets on every path to that step.
-  public var rolledBackRows: [String] = []
+  /// The rows that this `tx` sets to their initial state on every path to that step.
+  public var rolledBackResets: [String] = []
   /// True if each instance has its own copy of that row.
   public var isRowInMemory = false
   /// True for a write of a stream job that lasts from now on. The job has seen it since its `stagedRow` event.

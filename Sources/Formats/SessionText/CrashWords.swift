@@ -17,7 +17,7 @@ extension CrashPreview {
     let remark =
       added.isEmpty ? ", as this run does anyway" : ending.failures.isEmpty ? "; no expectation is broken" : ""
     let first = shown[0] + (shown.count > 1 ? ", and more" : "")
-    return [shown.joined(separator: "; ") + remark, first + remark, (added.isEmpty ? "still " : "") + first]
+    return [shown.joined(separator: "; ") + remark, first + remark, (added.isEmpty ? "as before, " : "") + first]
   }
 }
 

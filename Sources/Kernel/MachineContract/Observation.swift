@@ -229,7 +229,7 @@ public enum ControlEvent: Equatable, Sendable {
   case branched(Int?)
   /// An attempt at a block has ended with an error of this step. That is the block itself if it has timed out.
   case blockFailed(at: StepID, FailureReason)
-  /// The `on_error` of a block has caught its last error, or that of a call the poison that kept it from being made.
+  /// The `on_error` of a block has caught its last error, or that of a call has caught poison.
   case caught(FailureReason)
   /// The `within` of a block or a call is over.
   case deadlinePassed

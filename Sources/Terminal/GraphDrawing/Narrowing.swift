@@ -1,7 +1,7 @@
 import Primitives
 public import ProgressGraph
 
-/// The map of a story. A node of an application has too many steps for its box, so that keeps only the story's.
+/// The map of a story. The box of a node with too many steps keeps only those of the story.
 extension Diagram {
   /// `1,4` for the lines 0 and 3. More than three in a row are a range, `2-6`.
   public static func numbers(ofLines lines: [Int]) -> String {

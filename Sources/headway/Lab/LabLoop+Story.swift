@@ -1,6 +1,7 @@
 import LabEngine
 import LabUI
 import Primitives
+import Results
 import Stepping
 
 /// The story of the run on the screen. On a thread of its own, it neither waits for other work nor delays it.
@@ -21,8 +22,10 @@ extension LabLoop {
   private func poll(_ wanted: StoryWork) -> LabResult? {
     let wait = if case .story = wanted { Self.storyWait } else { 0 }
     return jobs.poll(.story(wanted), "reading the run", within: wait) {
-      [session, design, shown = state.explanation] work in
-      if case .story(_, let riddle) = wanted { return .event(.docked(session.explainRun(riddle) { work.pace() })) }
+      [session, design, shown = state.explanation, blame = state.problemOfStory?.blame] work in
+      if case .story(_, let riddle) = wanted {
+        return .event(.docked(session.explainRun(riddle, blamed: blame) { work.pace() }))
+      }
       var advised = shown ?? Explanation(.course)
       session.advise(on: &advised, of: design.loaded) { work.pace() }
       return .event(.advised(advised))

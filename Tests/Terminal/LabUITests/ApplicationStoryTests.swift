@@ -1,6 +1,7 @@
 import Checking
 import Foundation
 import GraphDrawing
+import GraphFile
 import LabEngine
 import LabTesting
 import Primitives
@@ -52,7 +53,8 @@ import Testing
 
   /// A check of an application takes up to a minute.
   @Test(arguments: Sweep.isComplete ? library + others : [others[0]])
-  func `the story of each entry has its faults, and the map has the blamed handler`(path: String) throws {
+  func `the story of each entry has its faults and its deciding step, and the map has that handler`(path: String) throws
+  {
     let (loaded, graph) = try load(path)
     var options = CheckOptions(run: RunOptions(logs: Sweep.isComplete ? .replicated : .ideal))
     options.isTraced = false
@@ -60,12 +62,19 @@ import Testing
     report.addBlames(of: loaded, options.run, includesDeclared: true) { .goOn }
     var stories: [[String]] = []
     for entry in report.labEntries {
+      if let scenario = entry.lead.scenario {
+        let lines = StoryLab(graph, try #require(Lab.plan(graph, scenario: scenario.name, faults: []))).lines
+        #expect(!stories.contains(lines), "\(lines)")
+        stories.append(lines)
+      }
       guard let violation = entry.problems[0].violation, let blame = violation.blame else { continue }
       let plan = try #require(Lab.plan(of: violation.shrunk, in: loaded))
-      var lab = StoryLab(graph, plan, options.run, about: .anomaly(violation.code, subject: violation.subject))
+      let failure = Riddle.anomaly(violation.code, subject: violation.subject)
+      var lab = StoryLab(graph, plan, options.run, about: failure, blamed: blame)
       lab.send(.resized(width: 120, height: 35))
       let screen = "\(entry.plainWords)\n\(lab.state.text)"
       #expect(lab.story.count { $0.kind == .fault } >= blame.run.faults.withoutHolds.count, "\(screen)")
+      #expect(tellsDecidingStep(of: blame, in: lab.story, loaded), "\(screen)")
       #expect(!stories.contains(lab.lines), "\(screen)")
       stories.append(lab.lines)
       let maps = expectEachLineOnTheMap(of: &lab)
@@ -73,6 +82,24 @@ import Testing
       #expect(maps.contains { map in names.allSatisfy { map.contains($0) } }, "\(screen)")
     }
     #expect(stories.count > 3)
+  }
+
+  /// A step that a fault has prevented, or a setting, has no line of its own: the fault stands for it.
+  private func tellsDecidingStep(of blame: Blame, in story: [Story.Line], _ loaded: LoadedGraph) -> Bool {
+    if let branch = blame.condition.branch, !story.contains(where: { $0.text.contains("decides on \(branch)") }) {
+      return false
+    }
+    let sites = story.compactMap(\.site).filter { $0.index < loaded.graph?.steps.count ?? 0 }
+    let hasStep = sites.contains { loaded.decoded.sources.span(of: $0).line == blame.span?.line }
+    return switch blame.condition {
+    case .takes: true
+    case .fails, .overwrites, .comesAgain, .unconfirmed, .givesUp: hasStep
+    case .getsAgain, .callsAgain, .retries, .resumes, .runsAgain, .secondRequest, .firesOnEachInstance, .replays:
+      story.contains { $0.text.contains(" again") }
+    case .acknowledgesEarly: story.contains { $0.text.contains("acknowledges before the work") }
+    case .expires(let row, _): story.contains { $0.text.contains(row) }
+    case .faults, .interrupted, .drops, .retriesForever, .replicaCrashes, .waitsForever, .rareOrder: true
+    }
   }
 
   /// Walks through the story, and returns the map at each line.
@@ -115,6 +142,12 @@ import Testing
       "voucher is used without order",
     ]
     #expect(lines == expected)
+  }
+
+  @Test func `a small screen keeps the keys for help and for leaving`() throws {
+    var lab = try open("two-buyers-one-item", of: "online-shop")
+    lab.send(.resized(width: 80, height: 24))
+    #expect(lab.state.text.contains("? help") && lab.state.text.contains("q quit"), "\(lab.state.text)")
   }
 
   @Test func `a timer and an API are joined at the row that they share`() throws {

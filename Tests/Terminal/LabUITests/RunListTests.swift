@@ -53,6 +53,12 @@ import Tracing
     #expect(visited == [.scenario(1), .scenario(0), .scenario(nil), .problem(0)])
   }
 
+  @Test func `a list that can still change says so`() throws {
+    var (_, state) = try open()
+    _ = update(&state, .checking(.running("checking"), found: nil))
+    #expect(RunList(state).rows.first?.text == "Problems so far (1)")
+  }
+
   @Test(arguments: [("S0", Command.startScenario(nil)), ("S2", .startScenario(1)), ("Bd", .deleteBranch(1))])
   func `the keys of a section choose in that list`(keys: String, command: Command) throws {
     var (_, state) = try open()

@@ -16,7 +16,10 @@ struct StoryLab {
   @Boxed var session: LabSession
   @Boxed var state: AppState
 
-  init(_ graph: Graph, _ plan: RunPlan, _ options: RunOptions = RunOptions(), about finding: Riddle? = nil) {
+  init(
+    _ graph: Graph, _ plan: RunPlan, _ options: RunOptions = RunOptions(), about finding: Riddle? = nil,
+    blamed blame: Blame? = nil
+  ) {
     var session = LabSession(graph, plan, options)
     let problem = finding.flatMap(session.step) == nil ? session.leadingFailure() : finding
     session.go(to: problem.flatMap(session.step) ?? .max)
@@ -24,7 +27,7 @@ struct StoryLab {
       graph: graph, file: "design.yaml", seed: 1, history: session.history, moment: session.moment, glyphs: .unicode,
       width: 80, height: 24)
     state.openStory(of: problem)
-    _ = update(&state, .docked(session.explainRun(problem)))
+    _ = update(&state, .docked(session.explainRun(problem, blamed: blame)))
     self.session = session
     self.state = state
     go(to: session.moment.step)

@@ -28,7 +28,6 @@ extension BlameRule {
     let call = before.last { startsRepeat($0, of: step) }.flatMap(self.step(of:))
     let (id, blamed) = sites.repetition(of: step, calledAt: call)
     var blame = blame(id, if: .runsAgain, at: blamed)
-    if graph[blamed].verb.key != nil, graph[blamed].verb.ownEffect != nil { blame.failedRemedy = .key }
     if run.finding.anomaly?.reason == .repeatedForValue, !isRepeatedByOneRequest(step) {
       blame.condition = .secondRequest
     } else if let (condition, handler) = before.reversed().lazy.compactMap({ restart(of: step, by: $0) }).first {
@@ -36,6 +35,9 @@ extension BlameRule {
     } else if graph[graph[step].handler].isFiredByTimer, isRepeatedByInstances(step) {
       blame.condition = .firesOnEachInstance
     }
+    let hasKey = graph[blamed].verb.key != nil && graph[blamed].verb.ownEffect != nil
+    let isRetry = ![.secondRequest, .firesOnEachInstance].contains(blame.condition)
+    if hasKey, isRetry, graph[sites.node(of: blamed)].work != .idempotent { blame.failedRemedy = .key }
     return blame
   }
 

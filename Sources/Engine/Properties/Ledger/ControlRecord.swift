@@ -79,8 +79,8 @@ extension WorkRecord {
   var hasMetSilence: Bool { hasTimedOut && !rare.control.silentWaits.isEmpty }
 
   /// True if the `on_error` of a block or a poisoned call caught its last error, for the item of this record.
-  func hasCaughtError(in block: StepID) -> Bool {
-    rare.control.errors.contains { $0.isCaught && $0.block == block && $0.items.agrees(with: unit.items.positions) }
+  func hasCaughtError(in step: StepID) -> Bool {
+    rare.control.errors.contains { $0.isCaught && $0.block == step && $0.items.agrees(with: unit.items.positions) }
   }
 }
 

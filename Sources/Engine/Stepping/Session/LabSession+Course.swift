@@ -20,9 +20,11 @@ public struct RunEnding: Equatable, Sendable {
 
 extension LabSession {
   /// Explains this failure if the present run has it, or else its first one, or else how it gets through.
-  public func explainRun(_ riddle: Riddle? = nil, pace: @escaping () -> Pace = { .goOn }) -> Explanation {
+  public func explainRun(_ riddle: Riddle? = nil, blamed blame: Blame? = nil, pace: @escaping () -> Pace = { .goOn })
+    -> Explanation
+  {
     if let failure = riddle.flatMap(step) == nil ? leadingFailure(pace: pace) : riddle {
-      let explanation = explain(failure, pace: pace)
+      let explanation = explain(failure, blamed: failure == riddle ? blame : nil, pace: pace)
       if explanation.evidence != nil { return explanation }
     }
     guard case .anomaly(_, let subject)? = riddle else { return explainCourse(pace: pace) }

@@ -14,10 +14,13 @@ public import Tracing
 extension LabSession {
   /// Explains a broken expectation, an anomaly or a wait by the events that led to it.
   ///
-  /// - Parameter loaded: the session's design, to get advice on a broken expectation too.
-  public func explain(_ riddle: Riddle, advisingOn loaded: LoadedGraph? = nil, pace: @escaping () -> Pace = { .goOn })
-    -> Explanation
-  {
+  /// - Parameters:
+  ///   - blame: what a check has found out about this failure.
+  ///   - loaded: the session's design, to get advice on a broken expectation too.
+  public func explain(
+    _ riddle: Riddle, blamed blame: Blame? = nil, advisingOn loaded: LoadedGraph? = nil,
+    pace: @escaping () -> Pace = { .goOn }
+  ) -> Explanation {
     let branch = branches[point.branch]
     switch riddle {
     case .property, .anomaly:
@@ -38,6 +41,7 @@ extension LabSession {
       let necessary = recipe(of: point.branch)
         .necessaryFaults(for: anomaly.failure, in: deployment, seed: options.seed, pace: pace)
       anomaly.origin?.necessaryFaults = necessary
+      anomaly.origin?.condition = blame?.condition
       guard pace() == .goOn else { return Explanation(.violation(name)) }
       var explanation = Explanation(.violation(name), about: .anomaly(anomaly), in: branch.trace, of: graph)
       if anomaly.code == .overload { explanation.load = branch.load }

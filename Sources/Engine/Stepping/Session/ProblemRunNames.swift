@@ -7,11 +7,17 @@ extension Graph {
     let code = name.prefix { $0 != "-" }
     guard AnomalyCode(rawValue: String(code)) != nil else { return false }
     // Of a group, a handler or a row's state, the first name is enough.
-    let subject = name.dropFirst(code.count + 1).prefix { !",.=".contains($0) }
-    let numberless = subject.lastIndex(of: "-").flatMap { Int(subject[$0...]) == nil ? nil : subject[..<$0] }
-    return [subject, numberless].compactMap { $0.map(String.init) }.contains { part in
+    let subject = String(name.dropFirst(code.count + 1).prefix { !",.=".contains($0) })
+    return [subject, subject.withoutRunNumber].contains { part in
       node(named: part) != nil || channel(named: part) != nil || names.contains(part)
         || steps.contains { $0.label == part }
     }
+  }
+}
+
+extension String {
+  /// Without the number that a run gets if another has its name: `calm` for `calm-2`.
+  package var withoutRunNumber: String {
+    lastIndex(of: "-").flatMap { Int(self[$0...]) == nil ? nil : String(self[..<$0]) } ?? self
   }
 }

@@ -115,10 +115,12 @@ struct EventTranslator: Sendable {
       }
       if event?.verb == .failed, let step = observation.step, let transaction = graph.transaction(around: step) {
         let earlier = graph.blocks(around: step).flatMap(\.steps).filter {
-          $0 < step && graph[$0].row?.change != nil && graph.transaction(around: $0) == transaction
+          $0 < step && graph.transaction(around: $0) == transaction
         }
         event?.rollsBack = true
-        event?.rolledBackRows = earlier.compactMap { graph[$0].rowName }.map { graph[$0] }
+        event?.rolledBackResets = earlier.compactMap { graph[$0].row }.compactMap { access in
+          access.declared.map { graph.rows[$0] }.flatMap { access.change == .set($0.initial) ? graph[$0.name] : nil }
+        }
       }
       return event
     case .observed(let machine, .load(let observation)): return self.event(for: observation, at: lane(machine))

@@ -95,11 +95,12 @@ struct ChainWords {
       return "\(node) \(event.verb == .sent ? "sends" : "publishes") \(shortName(name)) to \(object)"
     }
     // The label of a second call has a number that the file does not.
-    if event.verb == .called, let graph, let call = call(of: event) {
-      return "\(node) calls \(shortName(graph.title(of: call.handler)))"
+    if event.verb == .called {
+      let handler = call(of: event).flatMap { graph?.title(of: $0.handler) }
+      return "\(node) calls \(handler.map(shortName) ?? callee(of: event))"
     }
     let verbs: [TraceEvent.Verb: String] = [
-      .wrote: "writes", .sent: "sends to", .published: "publishes to", .chose: "decides on", .called: "calls",
+      .wrote: "writes", .sent: "sends to", .published: "publishes to", .chose: "decides on",
     ]
     return "\(node) \(verbs[event.verb].map { "\($0) \(object)" } ?? performs(object))"
   }
@@ -218,13 +219,17 @@ struct ChainWords {
     if event.verb == .deduplicated, namesRequests {
       return "\(node) skips \(object)\(self.request(of: event)) as a repeat"
     }
+    if event.verb == .discarded, event.detail == nil {
+      return "\(node) drops the message\(self.request(of: event)) after its last delivery"
+    }
     let request = name(of: event.root)
     let hasSecondRun = chain.links.map { trace[$0.position] }.contains {
       $0.verb == .journaled && $0.links.work == event.links.work
     }
     let phrases: [TraceEvent.Verb: String] = [
       .started: "\(request) starts first",
-      .called: "\(node) calls \(callee(of: event))" + (event.links.isEarly ? ", without waiting" : timeout(of: event)),
+      .overwrote: "\(worker(event)) overwrites \(object)\(self.request(of: event))",
+      .called: action(event) + (event.links.isEarly ? ", without waiting" : timeout(of: event)),
       .sentUnconfirmed: "\(node) sends to \(object), without waiting",
       .acknowledged: "\(node) acknowledges before the work",
       .replied: "\(node) replies ok before its work is done",

@@ -112,7 +112,8 @@ struct StoryEnding {
     guard !missing.isEmpty else { return "\(names) stay\(ending), and the rest is never done" }
     let rest = enumerated(missing.map(shortName), limit: 3)
     if missing.allSatisfy(namesChannel) { return "\(names) stay\(ending), but no message reaches \(rest)" }
-    return "\(names) happen\(ending) without \(rest)"
+    let verb = standing.contains { $0.isOne(of: .sent, .published) } ? "stay" : "happen"
+    return "\(names) \(verb)\(ending) without \(rest)"
   }
 
   func wait(_ wait: AnomalyAccount.Wait) -> String {

@@ -14,10 +14,16 @@ extension AppState {
     .prefix(hasTwoHintRows ? .max : 5)
     // Whoever sees only a few hints must see how to get help and how to leave.
     let first = width < 60 ? 1 : width < 80 ? 2 : working.count
-    return (working.prefix(first) + [.help, .close] + working.dropFirst(first)).compactMap { action in
-      guard let binding = keys.binding(of: action), let key = binding.keys.first else { return nil }
-      return (action, KeyBar.Hint(key: hintName(of: key), name: hintName(of: action) ?? binding.name))
+    var hints = (working.prefix(first) + [.help, .close] + working.dropFirst(first)).compactMap(hint)
+    while hasTwoHintRows, hints.count > 2, !overflow(of: overflow(of: hints)).isEmpty {
+      hints.remove(at: hints.count - 3)
     }
+    return hints
+  }
+
+  private func hint(for action: Action) -> (action: Action, hint: KeyBar.Hint)? {
+    guard let binding = keys.binding(of: action), let key = binding.keys.first else { return nil }
+    return (action, KeyBar.Hint(key: hintName(of: key), name: hintName(of: action) ?? binding.name))
   }
 
   /// Beside a story, the hints that do not fit go on in the status line.
@@ -25,9 +31,12 @@ extension AppState {
 
   /// The hints of the status line.
   var overflowingHints: [(action: Action, hint: KeyBar.Hint)] {
-    guard hasTwoHintRows, layerHints == nil else { return [] }
-    let all = hints
-    return Array(all.dropFirst(KeyBar(all.map(\.hint)).placed(in: width, glyphs: glyphs).count))
+    hasTwoHintRows && layerHints == nil ? overflow(of: hints) : []
+  }
+
+  /// Those that one row has no room for.
+  private func overflow(of hints: [(action: Action, hint: KeyBar.Hint)]) -> [(action: Action, hint: KeyBar.Hint)] {
+    Array(hints.dropFirst(KeyBar(hints.map(\.hint)).placed(in: width, glyphs: glyphs).count))
   }
 
   /// One arrow stands for its pair.

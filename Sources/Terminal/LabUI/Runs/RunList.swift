@@ -65,7 +65,11 @@ struct RunList: Sendable {
   private mutating func addScenarios(of lab: AppState) {
     add(heading: "Scenarios")
     let scenarios = lab.graph.scenarios
-    let hasCalm = scenarios.contains { $0.faults.isEmpty && $0.load.count == lab.graph.usualLoad.count }
+    // A single request shares its fields with no other.
+    let usual = lab.graph.usualLoad
+    let hasCalm = scenarios.contains {
+      $0.faults.isEmpty && ($0.load == usual || $0.load == .single && usual.count == 1)
+    }
     for position in (hasCalm && lab.selectedRun != .scenario(nil) ? [] : [nil]) + scenarios.indices.map(Optional.some) {
       let name = position.map { scenarios[$0].name }
       let mark =
@@ -118,9 +122,9 @@ extension AppState {
   func isOwnRun(_ branch: Int) -> Bool {
     guard !isRunOfProblem(branch) else { return false }
     guard case .scenario(let position)? = scenario(ofRun: branch) else { return true }
-    // A name that another run has already gets a number.
     let name = history.branches[branch].name
-    return !["calm", position.map { graph.scenarios[$0].name }].contains { $0 == name || $0.map { $0 + "-2" } == name }
+    let given = ["calm"] + (position.map { [graph.scenarios[$0].name] } ?? [])
+    return !given.contains(name) && !given.contains(name.withoutRunNumber)
   }
 
   func isRunOfProblem(_ branch: Int) -> Bool {

@@ -207,9 +207,11 @@ struct DecidingEvents {
       return event.isOne(of: .chose) && event.object == condition.branch
         || event.isOne(of: .overwrote) && condition == .overwrites(row: event.object)
     }
-    let shown = all.first { trace[$0].root == anomaly.origin?.root } ?? all.first
-    // The last line of a stale write is that write.
-    return shown.flatMap { $0 == events.last ? nil : [Link(position: $0)] } ?? []
+    guard let shown = all.first(where: { trace[$0].root == anomaly.origin?.root }) ?? all.first else { return [] }
+    // The write may have a line already.
+    let told = (effects + rowAccesses).map(\.position) + [events.last].compactMap(\.self)
+    let isTold = trace[shown].isOne(of: .overwrote) && told.contains { trace[$0].step == trace[shown].step }
+    return isTold ? [] : [Link(position: shown)]
   }
 
   /// What lets work disappear or run twice without an error.

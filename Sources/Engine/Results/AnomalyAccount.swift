@@ -67,13 +67,11 @@ public struct AnomalyAccount: Hashable, Codable, Sendable {
 
   /// - Parameter broken: the expectations that its failure breaks.
   package mutating func noteMissingEffects(of broken: [Expectation], in graph: Graph) {
-    missing =
-      broken.compactMap { expectation in
-        switch expectation {
-        case .once(let effect), .eventually(let effect): graph[effect]
-        default: nil
-        }
-      }.withoutRepeats
+    let effects = broken.compactMap { expectation -> NameID? in
+      if case .once(let effect) = expectation { return effect }
+      return if case .eventually(let effect) = expectation { effect } else { nil }
+    }
+    missing = effects.withoutRepeats.map { graph[$0] }
   }
 
   public init(_ reason: AnomalyReason, worker: String? = nil) { (self.reason, self.worker) = (reason, worker) }

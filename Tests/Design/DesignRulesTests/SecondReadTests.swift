@@ -70,7 +70,8 @@ import Testing
 
   @Test func `the finding names the state that the second read misses`() throws {
     let found = try findings(checkout.design.replacing("from: [open], to: paid", with: "from: [paid], to: open"))
-    #expect(found.contains { $0.code == "HW212" && $0.message.contains("if `cart` becomes `open`") })
+    let start = "`shop` does not notice if `cart` becomes `open`"
+    #expect(found.contains { $0.code == "HW212" && $0.message.hasPrefix(start) })
   }
 
   @Test func `a claim in a callee lets only one attempt read and write`() throws {

@@ -32,6 +32,11 @@ class Settings(dict[str, Any]):
         """A setting whose real default is less careful than the model's. None if the library must not be told."""
         return None if key in self.get("defaults", ()) else self.get(key, careful)
 
+    @property
+    def only_buffers(self) -> bool:
+        """True if a Kafka sender does not even flush."""
+        return self.get("await") is False and "within" not in self
+
 
 def require(condition: object, message: str) -> None:
     if not condition:
@@ -95,6 +100,7 @@ class Node:
 @dataclass(frozen=True)
 class Fault:
     # `restart` stands for the crash of all machines of the server, and `freeze` for a pause before it.
+    # `kill_sender` is the crash of the client.
     kind: str
     target: str
     instance: int | None
@@ -207,7 +213,7 @@ class Setup:
 
 @dataclass(frozen=True)
 class State:
-    """What the server says that it holds."""
+    """What the server says that it holds. Records in a live sender's buffer are waiting too."""
 
     waiting: int = 0
     parked: int = 0

@@ -67,7 +67,8 @@ def read_design(path: Path, design: dict[str, Any], notes: dict[str, Any]) -> Ex
     durable = "engine" in worker
     entry, settings = (name, read_engine(system, worker)) if durable else read_channel(system, design, worker, send)
     settings.update(without(worker, "trigger engine journal do instances latency"), **notes.get("real", {}))
-    faults = read_faults(scenario.get("faults", []), entry, name, durable)
+    has_buffer = SYSTEMS[system].server == "mock_kafka" and settings.only_buffers
+    faults = read_faults(scenario.get("faults", []), entry, name, durable, client if has_buffer else None)
     settings.update(read_grace(faults))
     check_settings(system, settings)
     for service, node in nodes.items():
@@ -118,9 +119,9 @@ def check_settings(system: str, settings: Settings) -> None:
         require(key in settings, f"the design must state the `{key}` that it claims to be the default")
     require("within" not in settings or "within" in defaults, "a sender can only have its default `within`")
     allow([settings.get("on_error", "retry")], keys("retry skip skip_rest"), "`on_error`")
-    if "commit" in SYSTEMS[system].settings:
-        is_known = (settings.get("commit"), settings.get("ack")) in ((None, None), ("batch", "after"))
-        require(is_known, "the consumer commits by itself, or has both `commit: batch` and `ack: after`")
+    if SYSTEMS[system].server == "mock_kafka":
+        is_known = (settings.get("commit"), settings.get("ack")) in ((None, None), (None, "before"), ("batch", "after"))
+        require(is_known, "the consumer commits by itself, has `ack: before`, or both `commit: batch` and `ack: after`")
 
 
 def check_comparison(experiment: Experiment) -> None:
@@ -197,7 +198,10 @@ def read_node(name: str, node: dict[str, Any]) -> Node:
     return Node(name, steps, node.get("instances", 1), node.get("concurrency", 1), seconds(node.get("latency", "10ms")))
 
 
-def read_faults(written: list[dict[str, Any]], entry: str, worker: str, durable: bool) -> tuple[Fault, ...]:
+def read_faults(
+    written: list[dict[str, Any]], entry: str, worker: str, durable: bool, sender: str | None
+) -> tuple[Fault, ...]:
+    """`sender` is the client, if it can be killed: its sends must return while the server is away."""
     faults: list[Fault] = []
     machines: dict[str, Settings] = {}
     for fault in written:
@@ -206,7 +210,10 @@ def read_faults(written: list[dict[str, Any]], entry: str, worker: str, durable:
         options = without(fault, kind)
         allow(options, keys(FAULTS[kind]), f"a fault `{kind}`")
         node, _, instance = target.partition("/")
-        if kind == "poison" or not instance:
+        if (kind, target) == ("crash", sender):
+            allow(options, keys("at"), "the crash of a sender")
+            faults.append(Fault("kill_sender", target, None, options))
+        elif kind == "poison" or not instance:
             faults.append(Fault(kind, target, None, options))
         elif instance.isdigit():
             faults.append(Fault(kind, node, int(instance), options))

@@ -25,7 +25,7 @@ from servers import Server
 QUIET = 2.0
 # Celery looks at its pool every 5 s, and waits 10 s more for the result of a child that has died.
 LOST_CHILD = 20.0
-TIMED_FAULTS = ("crash", "pause", "deploy", "freeze", "restart", "slow", "down")
+TIMED_FAULTS = ("crash", "pause", "deploy", "freeze", "restart", "kill_sender", "slow", "down")
 
 
 @dataclass(frozen=True)
@@ -215,6 +215,8 @@ class RealRun:
             self.is_server_away = True
             self.host.kill.wait()
             self.schedule(fault.lasts, self.restart_server)
+        elif fault.kind == "kill_sender":
+            self.kill_sender()
         elif fault.kind in ("slow", "down"):
             self.ledger.windows.append(fault)
             # One that outlasts the horizon stands for a lasting condition, and the run does not wait for its end.
@@ -222,6 +224,13 @@ class RealRun:
                 self.schedule(fault.lasts, partial(self.ledger.windows.remove, fault))
         else:
             self.strike(fault, None, None)
+
+    def kill_sender(self) -> None:
+        """Kill it once its library has accepted every send so far, and start another."""
+        for send in self.late_sends:
+            send.result()
+        self.client.kill()
+        self.client = RemoteClient(self.ledger.setup, self.folder)
 
     def restart_server(self) -> None:
         self.host.start.wait()

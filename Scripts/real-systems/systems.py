@@ -26,7 +26,7 @@ RABBITMQ = keys(
     "sweep blocking await"
 )
 CELERY = keys("lease max_deliveries backoff factor prefetch ack max_runtime delay sweep on_crash exits concurrency")
-KAFKA = keys("lease max_hold start batch on_error await within")
+KAFKA = keys("lease max_hold start batch on_error await within ack")
 ENGINE = keys("timeout retry backoff factor max_backoff concurrency")
 
 SYSTEMS = {
@@ -67,7 +67,7 @@ SYSTEMS = {
         careful=keys("await within batch"),
     ),
     "kafka_librdkafka": System(
-        "mock_kafka", "drive_librdkafka", ("confluent-kafka",), KAFKA | keys("ack commit"), careful=keys("await within")
+        "mock_kafka", "drive_librdkafka", ("confluent-kafka",), KAFKA | keys("commit"), careful=keys("await within")
     ),
     "temporal": System(
         "temporal", "drive_temporal", ("temporalio",), ENGINE | keys("serial terminate"), keys("join refuse replace")

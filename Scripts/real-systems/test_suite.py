@@ -195,11 +195,22 @@ class SuiteTests(unittest.TestCase):
             ("batch: 500, ", ""),
             ("[batch]", "[on_error]"),
             ("skip", "later"),
+            ("do: [{effect", "ack: after, do: [{effect"),
             ("{publish: letters}", "{do: [{publish: letters}], within: 5s, on_error: ignore}"),
             ("{publish: letters}", "{publish: letters}, {publish: letters, await: false}"),
         ]:
             with self.subTest(new=new), self.assertRaises(Failure):
                 self.experiment(POLL.replace(old, new))
+
+    def test_only_a_sender_that_buffers_can_be_killed(self) -> None:
+        self.folder = self.folder.with_name("kafka")
+        self.folder.mkdir()
+        send = "{publish: letters, await: false}"
+        text = POLL.replace("{publish: letters}", send).replace("faults: []", "faults: [{crash: shop, at: 1s}]")
+        self.assertEqual([fault.kind for fault in self.experiment(text).faults], ["kill_sender"])
+        for old, new in [(send, "{publish: letters}"), ("at: 1s", "after: letters"), ("crash: shop", "pause: shop")]:
+            with self.subTest(new=new), self.assertRaises(Failure):
+                self.experiment(text.replace(old, new))
 
     def test_an_observation_needs_its_experiment(self) -> None:
         self.store(self.experiment())

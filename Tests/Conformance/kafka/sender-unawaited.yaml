@@ -1,7 +1,6 @@
-# As sender-short-outage, but the design describes the sender with `await: false`.
+# The sender neither waits nor flushes. Its second record stays in the buffer through an outage of ten seconds.
 #| compare: effects
 #| real: {defaults: [await]}
-#| limit: {model: [mail=1], because: "`await: false` sends once, and a live producer repeats until its timeout"}
 horizon: 1m
 channels:
   letters: {product: kafka, start: earliest, log: {protocol: raft, replicas: 1}}

@@ -90,8 +90,8 @@ scenarios:
     result: partial
     outcome: [STATE, STUCK]
   result-is-lost:
-    summary: The producer does not wait for the broker, so nothing sends its result again.
-    faults: [{drop: details -> checks}]
+    summary: The offset is committed while the result waits in the producer's buffer, and a crash empties that.
+    faults: [{partition: details -> checks, for: 10s}, {crash: details, at: 8s}]
     choose: [over]
     result: partial
     outcome: [LOST, STATE]

@@ -94,7 +94,7 @@ scenarios:
     result: done
     outcome: []
   result-is-lost:
-    faults: [{drop: details -> checks}]
+    faults: [{partition: details -> checks, for: 10s}, {crash: details, at: 8s}]
     result: done
     outcome: []
   order-always-fails:

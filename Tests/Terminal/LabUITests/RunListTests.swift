@@ -70,6 +70,15 @@ import Tracing
     #expect(try open().0.graph.namesProblem(run: name) == isProblem)
   }
 
+  @Test func `a run that its user has named like a problem stays theirs`() throws {
+    var (session, state) = try open()
+    _ = session.rename(0, to: "DUP-charge")
+    state.history = session.history
+    #expect(state.isOwnRun(0))
+    state.history.renamedBranches = []
+    #expect(!state.isOwnRun(0))
+  }
+
   @Test func `the footer names stepping, playing, breaking and coupling`() throws {
     let text = try open().1.text
     for hint in ["←→ step", "Space play", "f break", "V coupling", "= compare", "S scenarios", "? help", "q quit"] {

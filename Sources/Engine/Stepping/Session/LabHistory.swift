@@ -49,6 +49,8 @@ public struct LabHistory: Equatable, Sendable {
   public var unstruckBranches: [Int] = []
   /// Where the user can play the model or the person, in order of steps.
   public var decisions: [RunDecision] = []
+  /// The positions of the branches that the user has named.
+  public var renamedBranches: [Int] = []
 
   /// Positions of the branches that are not deleted, in order of creation.
   public var listed: [Int] { branches.indices.filter { !branches[$0].isDeleted } }

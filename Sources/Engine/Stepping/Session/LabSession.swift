@@ -327,7 +327,8 @@ public struct LabSession: Sendable {
       namesProtocol: graph.logAlone != nil || graph.channels.contains(where: \.statesLog)
         || directory.sources?.statesJournal == true,
       plans: branches.map(\.barePlan),
-      unstruckBranches: branches.indices.filter { branches[$0].unstruckCount > 0 }, decisions: branch.decisions)
+      unstruckBranches: branches.indices.filter { branches[$0].unstruckCount > 0 }, decisions: branch.decisions,
+      renamedBranches: done.compactMap { if case .name(_, let branch) = $0.replaced { branch } else { nil } })
   }
 
   // MARK: Branches

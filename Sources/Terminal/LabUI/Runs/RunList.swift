@@ -129,7 +129,7 @@ extension AppState {
 
   func isRunOfProblem(_ branch: Int) -> Bool {
     let run = history.branches[branch]
-    return run.origin == nil && graph.namesProblem(run: run.name)
+    return run.origin == nil && !history.renamedBranches.contains(branch) && graph.namesProblem(run: run.name)
   }
 
   func name(ofRun branch: Int) -> String {

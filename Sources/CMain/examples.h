@@ -4,6 +4,21 @@
 #embed "../../Graphs/README.md" suffix(,)
 0}},
 #endif
+#if __has_embed("../../Graphs/agent-runs/README.md")
+{"Graphs/agent-runs/README.md", (const unsigned char[]){
+#embed "../../Graphs/agent-runs/README.md" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/agent-runs/as-found.yaml")
+{"Graphs/agent-runs/as-found.yaml", (const unsigned char[]){
+#embed "../../Graphs/agent-runs/as-found.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/agent-runs/repaired.yaml")
+{"Graphs/agent-runs/repaired.yaml", (const unsigned char[]){
+#embed "../../Graphs/agent-runs/repaired.yaml" suffix(,)
+0}},
+#endif
 #if __has_embed("../../Graphs/agent-swarm/README.md")
 {"Graphs/agent-swarm/README.md", (const unsigned char[]){
 #embed "../../Graphs/agent-swarm/README.md" suffix(,)
@@ -732,6 +747,21 @@
 #if __has_embed("../../Graphs/retry-storm/short-line.yaml")
 {"Graphs/retry-storm/short-line.yaml", (const unsigned char[]){
 #embed "../../Graphs/retry-storm/short-line.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/saleor-checkout/README.md")
+{"Graphs/saleor-checkout/README.md", (const unsigned char[]){
+#embed "../../Graphs/saleor-checkout/README.md" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/saleor-checkout/as-found.yaml")
+{"Graphs/saleor-checkout/as-found.yaml", (const unsigned char[]){
+#embed "../../Graphs/saleor-checkout/as-found.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/saleor-checkout/repaired.yaml")
+{"Graphs/saleor-checkout/repaired.yaml", (const unsigned char[]){
+#embed "../../Graphs/saleor-checkout/repaired.yaml" suffix(,)
 0}},
 #endif
 #if __has_embed("../../Graphs/search-index/README.md")

@@ -101,6 +101,14 @@ import Testing
         expect: {once: [row]}
         """),
     Mistake(
+      blame: "repeat", headline: "`mail` happens twice if `web` calls `api` again", line: 3,
+      design: """
+        nodes:
+          web: {kind: client, do: [{call: api, retry: 1}]}
+          api: {do: [{do: [{effect: mail}], await: false}]}
+        expect: {at_most_once: [mail], tolerate: [{under: [duplicate], because: no proxy}]}
+        """),
+    Mistake(
       blame: "unconfirmed", headline: "no `row` if an unconfirmed send to `jobs` is lost", line: 3,
       design: """
         channels: {jobs: {kind: queue, dlq: true, redrive: ops}}
@@ -213,6 +221,34 @@ import Testing
       let options = command.1.matches(of: /'([^']*)'|(\S+)/).map { String($0.1 ?? $0.2 ?? "") }
       #expect(try Program.run(["run", "a.yaml", "-q"] + options, in: folder.url).status == 1, "\(options)")
     }
+  }
+
+  @Test func `a missing undo is one entry, for its rule and its run`() throws {
+    let design = """
+      nodes:
+        web: {kind: client, do: [{call: shop, key: id, timeout: 1m}]}
+        shop: {work: durable, do: [{call: insurer}, {choose: {in_stock: [], out: [{fail: no stock}]}}, {effect: copay, key: id}]}
+        insurer: {do: [{effect: claim, key: id}]}
+      expect: {all_or_none: [[claim, copay]]}
+      """
+    let entries = try #require(try graph(of: design)["entries"]?.elements).filter { $0["severity"]?.text == "error" }
+    #expect(entries.map { [$0["code"]?.text, $0["blame"]?.text] } == [["HW403", "path"]])
+  }
+
+  @Test func `a send that nobody awaits has its entry beside the crash before it`() throws {
+    let design = """
+      rows: {fill: {by: id, states: [ready]}}
+      channels: {fills: {kind: queue, dlq: true, redrive: ops}, reports: {kind: queue, dlq: true, redrive: ops}}
+      nodes:
+        web: {kind: client, do: [{send: fills}]}
+        robot:
+          trigger: fills
+          do: [{write: fill, from: [missing], to: ready, else: [{stop: taken}]}, {send: reports, await: false}]
+        reporter: {trigger: reports, do: [{effect: report, key: id}]}
+      expect: {once: [report]}
+      """
+    let blames = try #require(try graph(of: design)["entries"]?.elements).compactMap { $0["blame"]?.text }
+    #expect(blames.contains("gap") && blames.contains("unconfirmed"), "\(blames)")
   }
 
   @Test func `a request that comes again is blamed, with what let it through`() throws {

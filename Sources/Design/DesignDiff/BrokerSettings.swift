@@ -218,7 +218,7 @@ extension DesignDiff {
     let more = "has a higher concurrency for `\(channel.name)`"
     let concurrency = Remark.shift(
       from: places, to: now.concurrency ?? after.node.concurrency,
-      up: places * before.node.instances == 1 && after.node.serial == nil
+      up: places * before.node.instances == 1 && !after.node.isSerial
         ? .risky(more, because: "records can overtake each other", by: "HW501")
         : .safe(more, because: "the backlog is shorter"),
       down: .risky("has a lower concurrency for `\(channel.name)`", because: "the backlog is longer"))

@@ -19,30 +19,29 @@ extension DesignDiff {
       let same = before.first { $0.node == ear.node && $0.event == ear.event }
       if let same, same.isDeaf { return nil }
       let channel = new[ear.channel].name
+      let silence = "no node \(verb(for: ear.channel)) it to `\(channel)`"
       let change = "never acts on `\(ear.event)`"
       guard oldIndex.node(named: ear.node) != nil else {
         return DesignChange(
-          ear.node, .risky(change, because: "no node publishes it to `\(channel)`"), at: .step(ear.step, key: "when"))
+          ear.node, .risky(change, because: silence), at: .step(ear.step, key: "when"))
       }
       // Whoever said it says something else now: that line is to be looked at.
-      if let step = renamed(ear.event, on: ear.channel), case .publish(let publish) = new[step].verb {
-        let event = publish.event.map { "`\(new[$0])`" } ?? "no event"
+      if let step = renamed(ear.event, on: ear.channel) {
+        let event = new[step].verb.event.map { "`\(new[$0])`" } ?? "no event"
+        let sender = new[new[new[step].handler].node].name
         return DesignChange(
-          ear.node,
-          .breaking(
-            change, because: "`\(new[new[new[step].handler].node].name)` publishes \(event) to `\(channel)` now"),
+          ear.node, .breaking(change, because: "`\(sender)` \(verb(for: ear.channel)) \(event) to `\(channel)` now"),
           at: .step(step, key: "event"))
       }
       return DesignChange(
-        ear.node, .breaking(change, because: "no node publishes it to `\(channel)`"), at: .step(ear.step, key: "when"))
+        ear.node, .breaking(change, because: silence), at: .step(ear.step, key: "when"))
     }
   }
 
   /// What a step that is done for one event says when that event is another one; nil where the new one is never heard.
   func eventRemark(on one: StepID, _ other: StepID) -> Remark? {
-    if case .publish(let before) = old[one].verb, case .publish(let after) = new[other].verb,
-      let remark = nameRemark(before, after)
-    {
+    let (sent, sends) = (old[one].verb, new[other].verb)
+    if sent.output != nil, sends.output != nil, let remark = nameRemark(sent, sends) {
       return remark
     }
     let (before, after) = (oldIndex[one].event.map { old[$0] }, newIndex[other].event.map { new[$0] })
@@ -54,15 +53,19 @@ extension DesignDiff {
     return .risky("acts on `\(after)` instead of `\(before)`", because: "records that are waiting have the old name")
   }
 
-  private func nameRemark(_ before: Publish, _ after: Publish) -> Remark? {
+  private func nameRemark(_ before: Verb, _ after: Verb) -> Remark? {
     let names = (before.event.map { old[$0] }, after.event.map { new[$0] })
-    guard names.0 != names.1, !listeners.contains(where: { $0.event == names.0 || $0.event == names.1 }) else {
+    guard let channel = after.output, names.0 != names.1,
+      !listeners.contains(where: { $0.event == names.0 || $0.event == names.1 })
+    else {
       return nil
     }
     return .safe(
-      "publishes `\(names.1 ?? "no event")` instead of `\(names.0 ?? "no event")`",
+      "\(verb(for: channel)) `\(names.1 ?? "no event")` instead of `\(names.0 ?? "no event")`",
       because: "no consumer in this design filters by that name")
   }
+
+  private func verb(for channel: ChannelID) -> String { new[channel].kind == .queue ? "sends" : "publishes" }
 
   // MARK: Who says and who hears
 
@@ -104,8 +107,8 @@ extension DesignDiff {
     /// Who says what to the channel, by names.
     func sayings(in graph: Graph) -> [(step: StepID, node: String, event: String?)] {
       graph.stepIDs.compactMap { step in
-        guard case .publish(let publish) = graph[step].verb, graph[publish.channel].name == name else { return nil }
-        return (step, graph[graph[graph[step].handler].node].name, publish.event.map { graph[$0] })
+        guard let channel = graph[step].verb.output, graph[channel].name == name else { return nil }
+        return (step, graph[graph[graph[step].handler].node].name, graph[step].verb.event.map { graph[$0] })
       }
     }
     let before = sayings(in: old)

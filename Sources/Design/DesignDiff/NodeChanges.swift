@@ -40,8 +40,8 @@ extension DesignDiff {
     var changes: [DesignChange] = []
     for handler in old[one].handlers {
       guard let same = counterpart(of: handler, in: other) else {
-        // What a channel started is told of the channel.
-        guard old.channels(of: handler).isEmpty else { continue }
+        // What a channel or a step started is told of that.
+        guard old.channels(of: handler).isEmpty, !old[handler].isBackgroundTask else { continue }
         let method = old[handler].name.map { "`\($0)`" } ?? "calls without a method"
         let change = "no longer handles \(method)"
         let remark: Remark =
@@ -54,7 +54,7 @@ extension DesignDiff {
       if let change = replayChange(of: handler, to: same) { changes.append(change) }
       changes += stepChanges(of: handler, to: same) + readerChanges(of: handler, to: same)
     }
-    for handler in new[other].handlers where new.channels(of: handler).isEmpty {
+    for handler in new[other].handlers where new.channels(of: handler).isEmpty && !new[handler].isBackgroundTask {
       guard let name = new[handler].name, !old[one].handlers.contains(where: { old[$0].name == name }) else { continue }
       let change = "handles `\(name)` now"
       let remark: Remark =

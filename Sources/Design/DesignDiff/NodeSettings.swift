@@ -32,7 +32,7 @@ extension DesignDiff {
 
   func settings(_ before: Node, _ after: Node) -> Settings {
     execution(before, after) + health(before, after) + capacity(before, after) + [
-      "serial": serialRemark(before.serial.map { old[$0] }, after.serial.map { new[$0] }),
+      "serial": serialRemark(before, after),
       "serial": leaseRemark(before, after),
       "serial": busyRemark(before, after),
       "skip_poison": poisonRemark(before.poisonPolicy, after.poisonPolicy),
@@ -79,7 +79,7 @@ extension DesignDiff {
 
   /// One at a time keeps an order that several do not.
   private func capacity(_ before: Node, _ after: Node) -> Settings {
-    let loses = before.concurrency * before.instances == 1 && after.serial == nil
+    let loses = before.concurrency * before.instances == 1 && !after.isSerial
     let more: Remark =
       loses
       ? .risky(
@@ -94,15 +94,21 @@ extension DesignDiff {
     ]
   }
 
-  private func serialRemark(_ before: String?, _ after: String?) -> Remark? {
-    guard before != after else { return nil }
-    let change = "has `serial: \(after ?? "none")` instead of `serial: \(before ?? "none")`"
-    guard let before else { return .safe(change, because: "triggers with one `\(after ?? "")` stay in order") }
-    return .risky(change, because: "triggers with one `\(before)` can overtake each other", by: "HW501")
+  private func serialRemark(_ before: Node, _ after: Node) -> Remark? {
+    func value(_ node: Node, _ graph: Graph) -> String {
+      node.serial.map { graph[$0] } ?? (node.hasOneLock ? "true" : "none")
+    }
+    let (was, now) = (value(before, old), value(after, new))
+    guard was != now else { return nil }
+    let change = "has `serial: \(now)` instead of `serial: \(was)`"
+    if after.hasOneLock { return .risky(change, because: "all its work waits for one lock") }
+    guard before.isSerial else { return .safe(change, because: "triggers with one `\(now)` stay in order") }
+    let triggers = before.hasOneLock ? "its triggers" : "triggers with one `\(was)`"
+    return .risky(change, because: "\(triggers) can overtake each other", by: "HW501")
   }
 
   private func busyRemark(_ before: Node, _ after: Node) -> Remark? {
-    guard after.serial != nil, before.busy != after.busy else { return nil }
+    guard after.isSerial, before.busy != after.busy else { return nil }
     let change = "has `busy: \(after.busy.rawValue)` instead of `busy: \(before.busy.rawValue)`"
     return switch (before.busy, after.busy) {
     case (_, .join): .risky(change, because: "the work of a second start is not done")

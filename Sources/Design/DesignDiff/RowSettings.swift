@@ -100,7 +100,7 @@ extension DesignDiff {
 
   /// Describes a change to the lease of a node's lock. The removal of a lock is reported under `serial`.
   func leaseRemark(_ before: Node, _ after: Node) -> Remark? {
-    guard after.serial != nil, before.lockLease != after.lockLease else { return nil }
+    guard after.isSerial, before.lockLease != after.lockLease else { return nil }
     guard let lease = after.lockLease else {
       return .safe("has a lock that a crash releases", because: "it lasts exactly as long as the work")
     }
@@ -109,7 +109,7 @@ extension DesignDiff {
     }
     guard let earlier = before.lockLease else {
       let change = "has a lock with a lease"
-      return before.serial == nil
+      return !before.isSerial
         ? .safe(change, because: "a crashed holder blocks others only until it expires")
         : .risky(change, because: "it can expire during the work, and a crash does not release it", by: "HW213")
     }

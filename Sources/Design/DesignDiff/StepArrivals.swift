@@ -15,6 +15,8 @@ extension DesignDiff {
       return makes(new, old[name]) ? .risky(change, because: "the effect now happens only elsewhere") : nil
     case .send(let send): return silence(change, on: send.channel)
     case .publish(let publish): return silence(change, on: publish.channel)
+    case .call(let call) where call.isLocal:
+      return .risky("no longer starts a background task", because: "its steps now delay the handler, or are not done")
     case .call(let call):
       guard let target = newIndex.node(named: old[call.target].name) else { return nil }
       let publishers = new[target].handlers.flatMap { new[$0].channels }.flatMap(newIndex.publishers)
@@ -54,8 +56,10 @@ extension DesignDiff {
     case .effect(let name, _), .write(let name, _, _):
       return makes(old, new[name])
         ? .risky(change, because: "another step has the same effect, so it can happen twice") : nil
-    case .send(let send): return news(change, on: send.channel, event: nil)
+    case .send(let send): return news(change, on: send.channel, event: send.event)
     case .publish(let publish): return news(change, on: publish.channel, event: publish.event)
+    case .call(let call) where call.isLocal:
+      return .risky("starts a new background task", because: "a crash loses its work, and its errors reach nobody")
     case .call(let call):
       let wasCalled = callers(of: new[call.target].name, in: oldIndex).contains(old[old[handler].node].name)
       // Whom else it waits for is the question of M1.

@@ -9,6 +9,7 @@ extension Graph {
     let object: String? =
       switch self[step].verb {
       case .compute: self[step].label
+      case .call(let call) where call.isLocal: self[call.handler].name
       case .call(let call):
         ([self[call.target].name] + [self[call.handler].name].compactMap(\.self)).joined(separator: ".")
       case .send(let send): self[send.channel].name

@@ -63,7 +63,7 @@ struct Design: Sendable {
   /// Everything that an expectation can call the step's effect by.
   func names(of step: StepID) -> [String] {
     guard let name = effectName(of: step) else { return [] }
-    if case .publish(let publish) = graph[step].verb, let event = publish.event { return [name, graph[event]] }
+    if let event = graph[step].verb.event { return [name, graph[event]] }
     return [name]
   }
 }

@@ -29,6 +29,7 @@ extension Graph {
     if activity(around: step) != nil { written.isRecorded = written.isTask }
     let common = table.settings(of: written, in: self)
     switch self[step].verb {
+    case .call(let call) where call.isLocal: return common
     case .call(let call): return table.settings(of: call, in: self) + table.settings(of: call.policy, in: self) + common
     case .block(let block):
       let retries = block.policy.map { table.settings(of: $0, in: self) } ?? []
@@ -48,7 +49,7 @@ extension Step {
   package var keyword: String {
     switch verb {
     case .compute: "compute"
-    case .call: "call"
+    case .call(let call): call.isLocal ? "do" : "call"
     case .send: "send"
     case .publish: "publish"
     case .write: "write"

@@ -22,6 +22,9 @@ extension Verb {
   /// True for a block with `retry`.
   public var isActivity: Bool { if case .block(let block) = self { block.policy != nil } else { false } }
 
+  /// True for a `do` with `await: false`.
+  public var startsTask: Bool { if case .call(let call) = self { call.isLocal } else { false } }
+
   /// Of a call or a block. Every other step fails.
   public var onError: ErrorPolicy {
     if case .call(let call) = self { return call.onError }
@@ -40,6 +43,17 @@ extension Step {
 }
 
 extension Graph {
+  /// The step under which the file has the steps of a scan or a background task; nil for any other handler.
+  public func step(containing handler: HandlerID) -> StepID? {
+    guard self[handler].isBackgroundTask else { return scan(of: handler) }
+    return steps.firstIndex { $0.verb.callee == handler }.map { StepID($0) }
+  }
+
+  /// The handler itself, or the one in which the file has it.
+  public func writtenHandler(of handler: HandlerID) -> HandlerID {
+    step(containing: handler).map { writtenHandler(of: self[$0].handler) } ?? handler
+  }
+
   /// The `do` steps whose body runs this step, innermost first. An `undo` runs outside the blocks around its owner.
   public func bodies(around step: StepID) -> [StepID] {
     guard let parent = self[step].parent, self[parent].undo != step else { return [] }

@@ -122,6 +122,8 @@ public struct Channel: Hashable, Sendable {
   public var onCrash = CrashResponse.lease
   /// False if, under `on_crash: lease`, the delivery to a consumer that dies is a record's last, whatever its limit.
   public var retriesAfterCrash = true
+  /// How long its client repeats a send that nobody awaits; may be `forever`. Nil if the client has no buffer.
+  public var producerTimeout: SimDuration?
   public var onShutdown = ShutdownResponse.kill
   public var onTimeout = TimeoutResponse.continue
   public var remembers = DeliveryMemory.nothing

@@ -51,7 +51,7 @@ extension Graph {
   /// The edge that a step implies; nil for one that has to do with its own node alone.
   public func edge(of step: Step, _ routes: SignalRoutes) -> Edge? {
     let node = self[step.handler].node
-    if case .call(let call) = step.verb {
+    if case .call(let call) = step.verb, !call.isLocal {
       return Edge(from: .node(node), to: .node(call.target), kind: .rpc, isOneWay: !call.isAwaited)
     }
     if let channel = step.verb.output { return Edge(from: .node(node), to: .channel(channel), kind: kind(of: channel)) }
@@ -60,6 +60,12 @@ extension Graph {
       return nil
     }
     return Edge(from: .node(node), to: .node(target), kind: .rpc, isOneWay: true)
+  }
+
+  /// How long the client repeats the step's message in the background; nil unless that goes into a buffer.
+  public func bufferTimeout(of step: StepID) -> SimDuration? {
+    guard self[step].verb.isUnconfirmed, self[self[self[step].handler].node].kind != .stream else { return nil }
+    return self[step].verb.output.flatMap { self[$0].producerTimeout }
   }
 
   /// Indexed by channel: where it or one of its readers parks records, each once.

@@ -51,9 +51,14 @@ extension Graph {
 
   public func names(ofStarts starts: [Int]) -> [String] { starts.map { workflow.entryPoints[$0].name } }
 
-  /// The positions of these entry points, without those that the design lacks.
+  /// The positions of these entry points, without those that the design lacks. A channel stands for its first event.
   public func starts(named names: [String]) -> [Int] {
-    names.compactMap { name in workflow.entryPoints.firstIndex { $0.name == name } }
+    names.compactMap { name in
+      workflow.entryPoints.firstIndex { $0.name == name }
+        ?? workflow.entryPoints.firstIndex {
+          if case .channel(let id, _) = $0.source { self[id].name == name } else { false }
+        }
+    }
   }
 }
 

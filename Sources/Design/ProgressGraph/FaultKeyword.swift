@@ -77,7 +77,7 @@ extension FaultKind {
     case .skew: .skew
     case .deploy: .deploy
     case .partition: .partition
-    case .message(.drop, _): .drop
+    case .message(.drop, _), .lostResult: .drop
     case .message(.duplicate, _): .duplicate
     case .message(.delay, _): .delay
     case .message(.reorder, _): .reorder
@@ -89,20 +89,26 @@ extension FaultKind {
 
   // MARK: Targets
 
-  /// The machine or channel that it names, or the two ends of its link. Empty for poison, which names a step.
+  /// The machine or channel that it names, or the two ends of its link. Empty for a fault that names a step.
   public var targets: [FaultTarget] {
     switch self {
     case .crash(let target, _, _), .pause(let target, _), .hold(let target, _, _, _): [target]
     case .down(let node, _), .slow(let node, _, _), .skew(let node, _, _), .deploy(let node, _, _): [.node(node)]
     case .partition(let left, let right, _, _), .message(_, .link(let left, let right)): [left, right]
     case .message(_, .channel(let channel)), .redrive(let channel): [.channel(channel)]
-    case .poison: []
+    case .poison, .lostResult: []
     }
   }
 
-  /// Its `targets`, or the node of a poisoned step.
+  /// The step that it names in place of a machine.
+  public var step: StepID? {
+    if case .poison(let step) = self { return step }
+    return if case .lostResult(let step) = self { step } else { nil }
+  }
+
+  /// Its `targets`, or the node of its `step`.
   public func ends(in graph: Graph) -> [FaultTarget] {
-    guard case .poison(let step) = self else { return targets }
+    guard let step else { return targets }
     return [.node(graph[graph[step].handler].node)]
   }
 
@@ -128,6 +134,7 @@ extension FaultKind {
     case .message(let fault, .link(let from, let to)): .message(fault, .link(from: moved(from), to: moved(to)))
     case .message(let fault, .channel(let id)): .message(fault, .channel(channel(id)))
     case .poison(let id): .poison(step(id))
+    case .lostResult(let id): .lostResult(step(id))
     case .hold(let target, let until, let times, let length):
       .hold(moved(target), until: until.map(step), times: times, length: length)
     case .redrive(let id): .redrive(channel(id))
@@ -146,7 +153,8 @@ extension FaultKind {
     case .slow(_, let amount, let length), .skew(_, let amount, let length): (length, amount)
     case .deploy(_, let grace, _): (grace + .seconds(1), .zero)
     case .poison: (.forever, .zero)
-    case .message(.drop, _), .message(.duplicate, _), .message(.reorder, _), .hold, .redrive: (.zero, .zero)
+    case .message(.drop, _), .message(.duplicate, _), .message(.reorder, _), .lostResult, .hold, .redrive:
+      (.zero, .zero)
     }
   }
 
@@ -168,7 +176,18 @@ extension FaultKind {
     case .slow(let node, let delay, _): .slow(node, by: delay, for: length)
     case .partition(let left, let right, let isOneWay, _): .partition(left, right, oneWay: isOneWay, for: length)
     case .message(.delay, let link): .message(.delay(by: length), link)
-    case .message, .skew, .deploy, .poison, .hold, .redrive: self
+    case .message, .skew, .deploy, .poison, .lostResult, .hold, .redrive: self
     }
+  }
+}
+
+extension Graph {
+  /// True for an effect or a commit whose result comes over a network, so that it can act and still report an error.
+  public func canLoseResult(_ step: StepID) -> Bool {
+    let node = self[self[self[step].handler].node]
+    if case .effect = self[step].verb { return true }
+    guard node.kind != .stream, transaction(around: step) == nil else { return false }
+    guard case .write = self[step].verb else { return self[step].verb.isTransaction }
+    return node.work != .transactional && rowStorage(at: step) ?? .database == .database
   }
 }

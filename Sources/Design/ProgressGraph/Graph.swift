@@ -42,6 +42,8 @@ public struct Graph: Equatable, Sendable {
   public var isOnPlatform = false
   /// The steps that 0.5.0 journaled, and that are no longer journaled. Only `adopt` reads it.
   public var stepsJournaledByRelease5: [StepID] = []
+  /// The same for the computations that took no time in 0.6.0.
+  public var stepsUntimedByRelease6: [StepID] = []
 
   public init(name: String) { self.name = name }
 

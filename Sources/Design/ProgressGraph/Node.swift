@@ -88,6 +88,8 @@ public struct Node: Hashable, Sendable {
   public var dedupWindow: SimDuration?
   /// The field by which work units are serialised.
   public var serial: NameID?
+  /// True for a `serial` without a field: one lock for all its work, which covers a whole `scan`.
+  public var hasOneLock = false
   public var busy = BusyPolicy.wait
   /// How long the lock of `serial` lasts at most, whatever becomes of its holder; may be `forever`. Nil where a crash
   /// releases it.
@@ -123,6 +125,9 @@ public struct Node: Hashable, Sendable {
 
   /// Further instances share the last machine.
   public static let mostMachines = 16
+
+  /// True with any form of `serial`.
+  public var isSerial: Bool { serial != nil || hasOneLock }
 
   /// On how many machines its instances run. A journal or a checkpoint has one owner at a time, and clients never fail.
   public var machineCount: Int {
@@ -180,6 +185,12 @@ public struct Handler: Equatable, Sendable {
   public var steps: [StepID]
   /// For those of its channels that it reads otherwise than `Reader(of:)` would. Ask `Graph.reader(_:of:)`.
   public var readers: [Reader] = []
+
+  /// True if it has the steps of a `do` with `await: false`, which is read as a local call of this handler.
+  public var isBackgroundTask = false
+
+  /// True if the file has it as a step of another handler, so that nothing else can name or start it.
+  public var isNested: Bool { isVisit || isBackgroundTask }
 
   public var isFiredByTimer: Bool { triggers.contains(where: \.isTimer) }
 

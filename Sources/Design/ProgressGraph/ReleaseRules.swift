@@ -36,12 +36,20 @@ public enum ReleaseRules: Comparable, Sendable {
   /// - A stream job takes deliveries to its earlier sessions, and a failure uses up a delivery of each waiting record.
   /// - `recorded: false` on a block stops at a step with branches, and `resume: checkpoint` repeats no `tx`.
   case release5
+  /// The semantics of 0.6.0:
+  /// - A send with `await: false` leaves at once and is never repeated, whatever the product.
+  /// - Each delivery of an ordered channel can go to another instance.
+  /// - The name of a `compute` is a duration only in its shortest spelling.
+  case release6
   case current
 }
 
 extension Graph {
   /// Makes the graph behave as in an older Headway release, by resetting the settings that the release did not have.
   public mutating func adopt(_ rules: ReleaseRules) {
+    guard rules <= .release6 else { return }
+    for id in channels.indices { channels[id].producerTimeout = nil }
+    for id in stepsUntimedByRelease6 { steps[id.index].verb = .compute(takes: .immediately) }
     guard rules <= .release5 else { return }
     for id in channels.indices { (channels[id].onShutdown, channels[id].retriesAfterCrash) = (.kill, true) }
     for id in stepsJournaledByRelease5 {

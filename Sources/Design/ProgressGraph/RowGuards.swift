@@ -172,10 +172,19 @@ public struct RowGuards: Sendable {
     return states.allSatisfy { !states.contains(access.state(after: $0)) }
   }
 
+  private func usesRow(of access: StepID, in handler: HandlerID) -> Bool {
+    index.steps(of: handler).contains { graph[$0].rowName == graph[access].rowName }
+  }
+
   /// True if the node never runs two attempts on the row of this step at once, unless a lease expires.
   public func isExclusive(at access: StepID) -> Bool {
     guard let field = graph[access].row?.field else { return false }
     let node = graph[graph[graph[access].handler].node]
+    // A background task takes neither a lock nor a slot.
+    guard !node.handlers.contains(where: { graph[$0].isBackgroundTask && usesRow(of: access, in: $0) }) else {
+      return false
+    }
+    if node.hasOneLock { return true }
     if node.serial.map(graph.fields(sharedWith: [field]).contains) == true || node.kind == .stream { return true }
     // Concurrency excludes nothing here: a durable run frees its slot while it waits, and clients have no limit.
     guard node.work != .durable, node.kind != .client else { return false }

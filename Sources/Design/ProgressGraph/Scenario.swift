@@ -71,6 +71,8 @@ public enum FaultKind: Hashable, Sendable {
   case slow(NodeID, by: SimDuration, for: SimDuration)
   /// The first trigger to reach this step fails there on every attempt. Never heals.
   case poison(StepID)
+  /// The step acts, and reports a timeout. A file writes it as a `drop`, as for the reply of a call.
+  case lostResult(StepID)
   case partition(FaultTarget, FaultTarget, oneWay: Bool, for: SimDuration)
   case message(MessageFault, FaultLink)
   case skew(NodeID, by: SimDuration, for: SimDuration)

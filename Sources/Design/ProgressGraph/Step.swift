@@ -81,6 +81,8 @@ public struct Call: Hashable, Sendable {
   public var key: NameID?
   /// False: one-way, nothing is waited for.
   public var isAwaited = true
+  /// True if it starts a background task in its own process, and so sends no message.
+  public var isLocal = false
   /// Through the durable-execution engine, which also runs the callee.
   public var isReliable = false
   public var onError = ErrorPolicy.fail
@@ -127,6 +129,8 @@ public struct Send: Hashable, Sendable {
   public var delay: SimDuration
   /// The name that the consumer's reply completes a `wait` for.
   public var replyTo: NameID?
+  /// The kind of job, where one queue carries several.
+  public var event: NameID?
   /// False: nobody waits for the broker's confirmation, so a lost message is not sent again.
   public var isAwaited = true
   public init(channel: ChannelID, key: NameID?, delay: SimDuration, replyTo: NameID?) {

@@ -21,7 +21,7 @@ public struct StepContext: Sendable {
   public private(set) var branch: Int?
   /// True if the step needs no failure or decision to run: it is on the normal path and in no branch.
   public private(set) var isCertain = true
-  /// True if the step follows a `reply` that is nested in nothing but `do` blocks.
+  /// True if the step follows a `reply` that is nested in nothing but `do` blocks, or is in a background task.
   public private(set) var isAfterReply = false
   /// True if a database row's state can skip the step: it is in a branch of a row access, or follows a `stop`.
   public private(set) var isSkippable = false
@@ -31,8 +31,8 @@ public struct StepContext: Sendable {
   /// - Parameter blocks: indexed by step, the block that lists it.
   static func all(in graph: Graph, blocks: [Block?]) -> [StepContext] {
     var all: [StepContext] = []
-    var hasReplied = Array(repeating: false, count: graph.handlers.count)
-    var hasStop = hasReplied
+    var hasReplied = graph.handlers.map(\.isBackgroundTask)
+    var hasStop = Array(repeating: false, count: graph.handlers.count)
     for (id, step) in zip(graph.stepIDs, graph.steps) {
       var context = step.parent.map { all[$0.index] } ?? StepContext()
       context.isAfterReply = hasReplied[step.handler.index]

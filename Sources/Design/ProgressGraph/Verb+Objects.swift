@@ -6,6 +6,9 @@ extension Verb {
     if case .call(let call) = self { call.handler } else { nil }
   }
 
+  /// As `callee`, but not the handler of a background task.
+  public var remoteCallee: HandlerID? { startsTask ? nil : callee }
+
   /// The table that the step reads.
   var table: ChannelID? {
     if case .read(_, let table, _) = self { table } else { nil }
@@ -29,9 +32,10 @@ extension Verb {
     return if case .publish(let publish) = self { !publish.isAwaited } else { false }
   }
 
-  /// The event that the step publishes.
+  /// The event that the step sends or publishes.
   public var event: NameID? {
-    if case .publish(let publish) = self { publish.event } else { nil }
+    if case .send(let send) = self { return send.event }
+    return if case .publish(let publish) = self { publish.event } else { nil }
   }
 
   /// The name of the step's write or effect; nil for messages and calls.

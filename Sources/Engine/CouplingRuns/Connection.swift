@@ -20,7 +20,7 @@ public struct Connection: Equatable, Sendable {
     return graph.stepIDs.flatMap { step in
       let channel = graph[step].verb.output
       let kind: Kind = channel.map { graph[$0].kind == .queue ? .queue : .event } ?? .call
-      return (graph[step].verb.callee.map { [$0] } ?? channel.map(index.recipients) ?? []).map {
+      return (graph[step].verb.remoteCallee.map { [$0] } ?? channel.map(index.recipients) ?? []).map {
         Connection(
           step: step, receiver: $0, kind: kind, channel: channel, from: graph[graph[step].handler].node,
           to: graph[$0].node)

@@ -35,7 +35,7 @@ public struct DesignRows: Sendable {
       let isTimed = graph[graph[handler].node].attemptKeeper == .server && !graph.stepsWithLatency(in: handler).isEmpty
       return HandlerRow(
         impliedEffect: impliedEffects[handler], hasLatencyInSteps: isTimed,
-        leavesLockToVisits: scanning.contains(handler) || graph[handler].triggers.contains(.boot),
+        skipsLock: graph.skipsLock(handler, scans: scanning.contains(handler)),
         hasNamedAnswer: index.callers(of: handler).contains { !graph[$0].verb.arms.isEmpty })
     }
     let untimed = zip(graph.steps, steps).filter { $1.call?.isUntimedReliable == true }
@@ -78,6 +78,8 @@ public struct StepRow: Sendable {
   /// True unless `on_error` is `fail`.
   let catchesErrors: Bool
   let isUnconfirmed: Bool
+  /// As `Graph.bufferTimeout`.
+  public let bufferTimeout: SimDuration?
   /// The database row that the step reads or writes.
   public let row: RowStep?
 
@@ -90,6 +92,7 @@ public struct StepRow: Sendable {
     waitLimit = if case .wait(let wait) = step.verb { wait.limit } else { nil }
     mostExecutions = waitLimit != nil || sendDelay > .zero ? graph.mostExecutions(of: id, countsStrands: false) : 1
     isUnconfirmed = step.verb.isUnconfirmed
+    bufferTimeout = graph.bufferTimeout(of: id)
     isInActivity = graph.activity(around: id) != nil
     isTask = step.isTask
     hasDeadline = step.within != nil
@@ -141,6 +144,7 @@ public struct CallRow: Sendable {
   public let isReliable: Bool
   /// True for a call with a retry budget, a circuit breaker or a cache.
   public let isGuarded: Bool
+  let isLocal: Bool
   let hasBreaker: Bool
   let joinsEarlierAttempt: Bool
   let acceptsLateResult: Bool
@@ -159,6 +163,7 @@ public struct CallRow: Sendable {
     target = call.target
     isAwaited = call.isAwaited
     isReliable = call.isReliable
+    isLocal = call.isLocal
     hasBreaker = call.policy.breaker != nil
     isGuarded = hasBreaker || call.policy.budget != nil || call.cache != nil
     joinsEarlierAttempt = call.lateResult == .joins
@@ -194,8 +199,8 @@ struct HandlerRow: Sendable {
   let impliedEffect: NameID?
   /// True if the attempts that a workflow server times spend the node's latency.
   let hasLatencyInSteps: Bool
-  /// True for a handler that scans or runs at boot. Under the lock of `serial`, a snapshot could never be stale.
-  let leavesLockToVisits: Bool
+  /// True for a handler that does not take the lock of `serial`.
+  let skipsLock: Bool
   /// True if a caller branches on its reply.
   let hasNamedAnswer: Bool
 }
@@ -264,6 +269,8 @@ public final class ConsumerRow: Sendable {
   /// As `Graph.isConnected`.
   let isConnected: Bool
   public let hasBackoff: Bool
+  /// True if the channel is ordered, and the node has several workers, of which one has to own each group.
+  let hasOwners: Bool
 
   init(_ id: NodeID, of channel: ChannelID, in graph: Graph) {
     let node = graph[id]
@@ -275,11 +282,22 @@ public final class ConsumerRow: Sendable {
     handler = node.handlers.first { graph[$0].triggers.contains(.channel(channel)) }
     let isUnlimited = node.holdsNoThread && reader.concurrency == nil
     places = isUnlimited ? .max : (reader.concurrency ?? node.concurrency) * node.instances
+    hasOwners = graph[channel].isOrdered && places > 1 && node.kind != .stream && !node.holdsNoThread
     // A consumer can only join, refuse or replace if it looks at the next record while it works.
     let lookahead = max(reader.polls ? 0 : reader.prefetch, node.busy == .wait ? 0 : 1)
     // A job with rows gets the first record of every partition: any may be the oldest, or overtake the others.
     let heads = node.kind == .stream && !graph.rows(in: id).isEmpty ? graph[channel].partitions : 0
     capacity = isUnlimited ? .max : max(heads, places + lookahead * node.instances)
+  }
+}
+
+extension Graph {
+  /// A lock by a field is taken by each visit of a scan, so the selection can be stale. One lock for the node is taken
+  /// by the handler that scans.
+  fileprivate func skipsLock(_ handler: HandlerID, scans: Bool) -> Bool {
+    if self[handler].isBackgroundTask || self[handler].triggers.contains(.boot) { return true }
+    guard self[self[handler].node].hasOneLock else { return scans }
+    return scan(of: handler).map { !skipsLock(self[$0].handler, scans: true) } ?? false
   }
 }
 

@@ -172,6 +172,8 @@ public struct Delivery: Equatable, Sendable {
   public var others: [Delivery] = []
   /// The lease of an uncommitted record before it: whoever has that one owns the partition.
   public var follows: UInt64?
+  /// Names the partition, session or key within which it is ordered. Nil where no two deliveries of it could overlap.
+  var group: UInt64?
 
   public init(message: ChannelMessage, lease: UInt64, attempt: Int, position: RecordPosition, endsSession: Bool) {
     self.message = message
@@ -255,7 +257,7 @@ extension NodeMessage: Fingerprintable {
 }
 
 extension Delivery: Fingerprintable {
-  /// Left out: `follows`, which has decided where it goes.
+  /// Left out: `follows`, which has decided where it goes, and `group`, which its record tells.
   public func feed(into fingerprinter: inout Fingerprinter) {
     fingerprinter.feed(message)
     fingerprinter.feed(lease)

@@ -11,6 +11,8 @@ public enum NodeOperation: Equatable, Sendable {
   case tick(TimerFiring)
   /// From now on, the `nth` trigger to reach the step fails there on every attempt.
   case poison(StepID, nth: Int)
+  /// The next time that the step acts, it reports a timeout.
+  case loseResult(StepID)
   /// Makes a broker store one record twice: the `nth` record that it receives from now on.
   case storeTwice(nth: Int)
   /// Tells a broker that this subscriber starts reading only after the delay, with no stored offset.
@@ -32,7 +34,7 @@ public enum NodeOperation: Equatable, Sendable {
     switch self {
     case .trigger(let root): root
     case .tick(let firing): firing.root
-    case .poison, .storeTwice, .startLate, .signal, .owner, .change, .shutDown, .recover, .log: nil
+    case .poison, .loseResult, .storeTwice, .startLate, .signal, .owner, .change, .shutDown, .recover, .log: nil
     }
   }
 }
@@ -50,6 +52,7 @@ extension NodeOperation: Fingerprintable {
       fingerprinter.feed(2 as UInt64)
       fingerprinter.feed(step)
       fingerprinter.feed(nth)
+    case .loseResult(let step): fingerprinter.feed(8 | UInt64(step.raw) << 8)
     case .change(let step): fingerprinter.feed(7 | UInt64(step.raw) << 8)
     case .startLate(let node, _): fingerprinter.feed(6 | UInt64(node.raw) << 8)
     case .owner(let isAway): fingerprinter.feed(isAway ? 40 : 41 as UInt64)

@@ -38,6 +38,8 @@ public enum Mechanism: String, Codable, Sendable {
   /// None of the others: the usual edit for the anomaly's code applies.
   case usual
   case forgottenKey, differentKeys, sharedKey, lostWrites, shortRetention, lateAcknowledgement, heldLock, lostOffset
+  /// A send that nobody awaits has not arrived, although its sender has not crashed.
+  case lostSend
   /// A duplicate in a design with declared rows that needs no fault, so that no retry has made it.
   case race
 }

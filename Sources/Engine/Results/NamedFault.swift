@@ -48,6 +48,8 @@ public struct NamedFault: Hashable, Codable, Sendable {
   /// The nodes, channels and steps that it names, its target first.
   public var names: [String] { site?.names ?? [] }
   package var keyword: FaultKeyword? { site?.keyword }
+  /// True for a `drop` that names a step. That of a link has both its ends, and no channel has a `/`.
+  package var isLostResult: Bool { keyword == .drop && names.count == 1 && names[0].contains("/") }
   package var isRedrive: Bool { keyword == .redrive }
 
   /// A clause for a fault that had no effect on its run.

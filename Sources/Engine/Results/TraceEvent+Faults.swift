@@ -9,7 +9,7 @@ extension TraceEvent.Verb {
   private static let beginnings: [Self: FaultKeyword] = [
     .crashed: .crash, .wiped: .crash, .paused: .pause, .refusing: .down, .slowed: .slow, .clockAhead: .skew,
     .poisoned: .poison, .codeChanged: .deploy, .severed: .partition, .dropped: .drop, .duplicated: .duplicate,
-    .storingTwice: .duplicate, .delayed: .delay, .heldBack: .delay,
+    .storingTwice: .duplicate, .delayed: .delay, .heldBack: .delay, .resultLost: .drop,
   ]
   private static let endings: [Self: FaultKeyword] = [
     .restarted: .crash, .resumed: .pause, .accepting: .down, .spedUp: .slow, .clockBack: .skew, .healed: .partition,

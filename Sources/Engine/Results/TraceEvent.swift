@@ -63,7 +63,7 @@ public struct TraceEvent: Equatable, Codable, Sendable {
     case becameLeader, truncated
     // Faults of machines
     case crashed, wiped, restarted, paused, resumed, refusing, accepting, slowed, spedUp, clockAhead, clockBack
-    case poisoned, storingTwice, codeChanged
+    case poisoned, resultLost, storingTwice, codeChanged
     // Recovery
     case recoveryBegan, fixed, redriven, resumedRun, rerun
     // Faults of the network
@@ -126,6 +126,8 @@ public struct TraceEvent: Equatable, Codable, Sendable {
     public var callee: String?
     /// True for a call that nobody awaits, and for an acknowledgement that comes before the work.
     public var isEarly = false
+    /// True for a call that starts a background task.
+    public var isLocal = false
     /// True for a refused write that finds its row in the state that it would set.
     public var isAlreadySet = false
     /// Of a crash: the work that was under way.
@@ -200,7 +202,7 @@ public struct TraceEvent: Equatable, Codable, Sendable {
     case .requeued, .storedUncommitted: .message
     case .parked, .discarded, .expired, .suspended, .outputAborted, .passedOver, .overwrote: .anomaly
     case .crashed, .wiped, .paused, .refusing, .slowed, .clockAhead, .poisoned, .storingTwice, .severed, .dropped,
-      .duplicated, .delayed, .heldBack, .codeChanged:
+      .duplicated, .delayed, .heldBack, .codeChanged, .resultLost:
       .fault
     case .restarted, .booted, .resumed, .accepting, .spedUp, .clockBack, .healed, .recoveryBegan, .fixed, .redriven,
       .resumedRun, .rerun:

@@ -83,7 +83,9 @@ extension Cluster {
 
   mutating func duplicate(_ id: EnvelopeID, _ record: ActionRecord<M>) -> Bool {
     guard let envelope = self[id] else { return false }
-    post(envelope.message, from: envelope.from, to: envelope.to, envelope.purpose, record)
+    record.outbox.messages.append(envelope.message)
+    let keepsReceiver = M.routing(of: envelope.message) == .ordered
+    postNext(from: envelope.from, to: envelope.to, keepsReceiver: keepsReceiver, envelope.purpose, record)
     return true
   }
 
@@ -97,7 +99,7 @@ extension Cluster {
   mutating func countComing(_ message: M.Message, to machine: MachineID, _ change: Int) {
     guard !services[machine.index].isEmpty else { return }
     let routing = M.routing(of: message)
-    if routing == .balanced || routing == .pinned { coming[machine.index] += change }
+    if routing != .direct, routing != .toOwner { coming[machine.index] += change }
   }
 
   /// Precondition: no machine is in a step, so the outbox has no message.
@@ -110,10 +112,12 @@ extension Cluster {
 
   /// Moves the next message of the outbox into the network.
   @inline(never)
-  mutating func postNext(from: MachineID, to: MachineID, _ purpose: TimerPurpose, _ record: ActionRecord<M>) {
+  mutating func postNext(
+    from: MachineID, to: MachineID, keepsReceiver: Bool = false, _ purpose: TimerPurpose, _ record: ActionRecord<M>
+  ) {
     var (to, purpose) = (to, purpose)
     if !services.isEmpty, !services[to.index].isEmpty {
-      to = admit(record.outbox.messages[0], from: from, toInstanceOf: to)
+      to = admit(record.outbox.messages[0], from: from, toInstanceOf: to, keepsReceiver: keepsReceiver)
     }
     if purpose == .background, M.isWork(record.outbox.messages[0]) { purpose = .work }
     let id = envelopes.insert(from: from, to: to, purpose, record.outbox.messages.removeFirst())
@@ -123,8 +127,10 @@ extension Cluster {
 
   /// Picks the instance that gets a message, and counts the message as its load.
   @inline(never)
-  private mutating func admit(_ message: M.Message, from: MachineID, toInstanceOf service: MachineID) -> MachineID {
-    let instance = route(message, from: from, to: service)
+  private mutating func admit(
+    _ message: M.Message, from: MachineID, toInstanceOf service: MachineID, keepsReceiver: Bool
+  ) -> MachineID {
+    let instance = keepsReceiver ? service : route(message, from: from, to: service)
     countComing(message, to: instance, 1)
     return instance
   }

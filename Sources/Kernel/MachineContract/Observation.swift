@@ -231,6 +231,8 @@ public enum ControlEvent: Equatable, Sendable {
   case blockFailed(at: StepID, FailureReason)
   /// The `on_error` of a block has caught its last error, or that of a call has caught poison.
   case caught(FailureReason)
+  /// The step has acted, and a fault makes it report a timeout.
+  case resultLost
   /// The `within` of a block or a call is over.
   case deadlinePassed
   /// The step was in progress when a deadline or newer work ended it. What it has sent can still take effect.

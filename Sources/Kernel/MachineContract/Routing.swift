@@ -5,6 +5,8 @@ public enum Routing: Sendable {
   case toOwner
   /// The message goes to the instance that holds the state it refers to, or else to an available instance.
   case balanced
+  /// Like `balanced`, but a duplicate goes to the instance that the original goes to.
+  case ordered
   /// Like `balanced`, but an undetected crashed instance gets the message if no running instance holds its state.
   case pinned
 }

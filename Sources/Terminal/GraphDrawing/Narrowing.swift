@@ -85,7 +85,7 @@ extension Diagram {
       let handler = graph[id].handler
       if handlers.last != handler {
         handlers.append(handler)
-        if let name = graph[handler].name { steps.append(Step(kind: .handler, verb: "", object: name + ":")) }
+        if let heading = Step(heading: handler, in: graph) { steps.append(heading) }
       }
       let own = leaving.filter { links[$0].step == nil && isLink(links[$0], of: edge) }
       for link in own { links[link].step = steps.count }

@@ -21,8 +21,8 @@ struct StepReader {
   func steps(of node: NodeID) -> [(step: Diagram.Step, edge: Edge?)] {
     var steps: [(step: Diagram.Step, edge: Edge?)] = []
     for handler in graph[node].handlers {
-      if graph[node].handlers.count > 1, let name = graph[handler].name {
-        steps.append((Diagram.Step(kind: .handler, verb: "", object: name + ":"), nil))
+      if graph[node].handlers.count > 1, let heading = Diagram.Step(heading: handler, in: graph) {
+        steps.append((heading, nil))
       }
       for id in index.steps(of: handler) {
         steps.append((step(id), graph.edge(of: graph[id], routes)))
@@ -96,7 +96,7 @@ struct StepReader {
     let transition = graph.transition(of: id).map { " \($0)" } ?? ""
     let by = graph[id].itemField.map { " by \(graph[$0])" } ?? ""
     return switch graph[id].verb {
-    case .call(let call): wording(of: call, at: id)
+    case .call(let call): call.isLocal ? other("start", graph[call.handler].name ?? "") : wording(of: call, at: id)
     case .block(let block): wording(of: block, at: id)
     case .send(let send): message("send", to: send.channel)
     case .publish(let publish): message("publish", to: publish.channel)
@@ -176,5 +176,14 @@ struct StepReader {
     step.policy = graph[channel].product ?? graph[channel].kind.rawValue
     step.isUsual = graph[channel].product == nil
     return step
+  }
+}
+
+extension Diagram.Step {
+  /// The line above the steps of a handler; nil if it has no name. That of a task says which handler starts it.
+  init?(heading handler: HandlerID, in graph: Graph) {
+    guard let name = graph[handler].name else { return nil }
+    let starter = graph[handler].isBackgroundTask ? graph[graph.writtenHandler(of: handler)].name : nil
+    self.init(kind: .handler, verb: "", object: starter.map { "\($0): \(name)" } ?? name + ":")
   }
 }

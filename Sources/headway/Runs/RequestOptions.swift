@@ -86,7 +86,8 @@ extension RunPlan {
   /// This run plan with requests that go to the named entry points in turn; unchanged if `names` is empty.
   private func starting(at names: [String], in graph: Graph) throws(CommandFailure) -> RunPlan {
     guard !names.isEmpty else { return self }
-    try require(names, among: graph.workflow.entryPoints.map(\.name), "entry point")
+    let unknown = names.filter { graph.starts(named: [$0]).isEmpty }
+    try require(unknown, among: graph.workflow.entryPoints.map(\.name), "entry point")
     guard let load = load.starting(at: graph.starts(named: names)) else {
       throw CommandFailure(
         message: "--start needs an even load of at most \(RootNumber.mostEntries) triggers", status: 64)

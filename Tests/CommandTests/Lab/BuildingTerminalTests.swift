@@ -124,12 +124,12 @@ import Testing
     #expect(run.status == 0 && run.output.contains(/export-watchdog +sets export .* to queued/), "\(run.output)")
   }
 
-  @Test func `twelve nodes with ten problems pass after at most 60 keys, on an idle machine`() throws {
+  @Test func `twelve nodes with nine problems pass after at most 60 keys, on an idle machine`() throws {
     let design = try #require(TextFile.read(Repository.path("Tests/Fixtures/parcels/first-fail.yaml")))
     try folder.write("parcels.yaml", design)
     let user = try User(["lab", "parcels.yaml", "--step", "0"], in: folder)
     try user.lab.wait(for: "W edit")
-    try user.press("W", until: "problems: 10")
+    try user.press("W", until: "problems: 9")
     try user.fixAll()
     #expect(try user.keys <= 60 && verdict(of: "parcels.yaml") == "PASS")
     let text = try folder.text("parcels.yaml")

@@ -44,6 +44,7 @@ import Testing
           - {fail: declined}
       counter: {kind: stream, trigger: news, transaction_timeout: 1m, do: [{write: sum}]}
       clerk: {trigger: every 1m, do: [{write: job, to: one}, {write: seats, add: 1}, {scan: job, do: []}]}
+      helper: {do: [{do: [{compute: note}]}]}
       teller: {trigger: every 1m, work: transactional, do: [{read: job}, {write: job, to: other}]}
       bank: {kind: external, do: [{effect: charge}]}
     """

@@ -27,6 +27,8 @@ import Testing
     ("lease: 2m", "lease: 3m", .safe, "has a longer lease on its lock"),
     ("lease: 2m", "lease: forever", .risky, "has a lock that never expires"),
     (", lease: 2m", "", .safe, "has a lock that a crash releases"),
+    ("by: id, lease", "lease", .risky, "has `serial: true` instead of `serial: id`"),
+    ("{effect: sms}", "{do: [{effect: sms}], await: false}", .risky, "starts a new background task"),
     ("pinned: true, ", "", .risky, "no longer pins runs to their code version"),
     ("{effect: post, key: id}, ", "", .safe, "changes its steps at `post`"),
     ("{sms: user}", "sms", .risky, "may happen twice for one `user` now"),

@@ -141,7 +141,8 @@ import Testing
     ("serial: {by: id, busy: join}, kind: stream, trigger: news", "", "join", "`kind: service`"),
     ("serial: {by: id, busy: refuse}, trigger: {news: {batch: 2}}", "", "refuse", "batch: 1"),
     ("serial: {by: id, busy: replace}, trigger: jobs", "", "replace", "`signal`"),
-    ("serial: {by: id, busy: refuse}", "{scan: job, do: []}", "refuse", "move the scan"),
+    ("serial: {by: id, busy: refuse}", "{scan: job, do: []}", "refuse", "leave out `by`"),
+    ("serial: {busy: join}", "{compute: 1s}", "join", "add `by: FIELD`"),
   ])
   func `a mistake in busy says what to write`(node: String, steps: String, place: String, help: String) {
     expectError(in: decode(steps, node: node), at: place, help: help)

@@ -59,9 +59,9 @@ import Tracing
     #expect(try warnings(text.replacing(open, with: stated)) == [])
   }
 
-  @Test func `the run of a producer that buffers outlasts its own retries`() throws {
+  @Test func `the run of a producer that buffers is a crash, and no lost message`() throws {
     let harm = try check(fixture("12-producer-only-buffers")).harmfulDefaults?.first
-    #expect(harm?.violation?.cause == .longOutage)
+    #expect(harm?.violation?.faults.map(\.keyword) == [.crash])
   }
 
   /// 500 records fit into five minutes at up to 600 ms each.

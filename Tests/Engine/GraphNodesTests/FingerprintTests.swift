@@ -115,6 +115,7 @@ import Testing
       ("isRunning", Self.unit { $0.compensation.isRunning = true }),
       ("cause", Self.unit { $0.compensation.cause = .terminal }),
       ("isStored", Self.unit { $0.trigger.markAsStored() }), ("answer", Self.unit { $0.answer = NameID(1) }),
+      ("isCopy", Self.unit { $0.trigger.join(group: 1, isCopy: true) }),
       ("response", Self.unit { $0.response = 0 }),
       (
         "strand, block",
@@ -138,7 +139,7 @@ import Testing
         Self.fields(
           of: Self.unit(origin: Self.place),
           parts: ["trigger", "details", "rare", "attempts", "replay", "compensation"]))
-        == Set(fed + ["attempt", "memory", "journal", "ticket", "isVisit"]), "these decide nothing more")
+        == Set(fed + ["attempt", "memory", "journal", "ticket", "takesNoSlot", "group"]), "these decide nothing more")
   }
 
   @Test func `what a buffer and a call from outside hold is fed`() {
@@ -220,6 +221,8 @@ import Testing
       ("signals, for another", changed { $0.signals.record(Self.signal(), for: .machine(MachineID(1))) }),
       ("database, locks", changed { $0.database.locks = [StoredLock(key: 1, holder: 1, instance: 0, leasedTo: nil)] }),
       ("database, changed steps", changed { $0.database.changedSteps = [StepID(1)] }),
+      ("database, lost results", changed { $0.database.lostResults = [StepID(1)] }),
+      ("sendBuffer", changed { $0.sendBuffer[1] = BufferedSend(message: Self.message()) }),
       ("database, offsets", changed { $0.database.offsets.insert(Self.place) }),
       ("database, checkpoints", changed { $0.database.checkpoints = 1 }),
       ("phase, restarting", changed { $0.phase = .restarting }), ("restarts", changed { $0.job.restarts = 1 }),
@@ -257,6 +260,12 @@ import Testing
     #expect(renamed.allSatisfy { $0.fingerprint == plain.fingerprint })
     let fed = changes.map(\.0).filter { !$0.contains(",") }
     #expect(Set(Self.fields(of: plain, parts: ["job", "history"])) == Set(fed + constant + names))
+  }
+
+  @Test func `every field of a buffered send is fed`() {
+    let sends = [(0, nil), (1, nil), (0, 2)].map { BufferedSend(message: Self.message(), repeats: $0, predecessor: $1) }
+    #expect(Set(sends.map(\.fingerprint)).count == 3)
+    #expect(Self.fields(of: sends[0]) == ["message", "repeats", "predecessor"])
   }
 
   @Test func `every field of an engine's server is fed`() throws {

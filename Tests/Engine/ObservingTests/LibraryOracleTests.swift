@@ -30,6 +30,26 @@ import Tracing
     }
   }
 
+  @Test(arguments: [("", []), ("{drop: api/mail}", ["DUP mail"]), ("{crash: api, before: mail}", [])])
+  func `the spans of a task fit the design, and observe says that it cannot judge its loss`(
+    fault: String, errors: [String]
+  ) throws {
+    let text = """
+      nodes:
+        web: {kind: client, do: [{call: api}]}
+        api: {do: [{do: [{compute: 2s}, {effect: mail}], await: false, retry: 1}, {write: order}]}
+      expect: {once: [mail]}
+      scenarios: {run: {faults: [\(fault)]}}
+      """
+    let loaded = Lab.load(Array(text.utf8), file: "task.yaml")
+    let graph = try #require(loaded.graph)
+    let plan = try #require(Lab.plan(graph, scenario: "run", faults: []))
+    let observed = try observe(
+      loaded, OTLPExport.bytes(of: loaded, plan, RunOptions(), style: .parent), isComplete: true)
+    #expect(observed.errors.isSubset(of: errors), "\(observed.findings)")
+    #expect(observed.gaps.contains("background task") && observed.verdict != .pass)
+  }
+
   @Test(arguments: [("{delay: changes -> indexer, by: 5s}", false), ("{crash: indexer, before: indexed}", true)])
   func `a group without its versioned write is an error only if no attempt succeeded`(fault: String, isError: Bool)
     throws

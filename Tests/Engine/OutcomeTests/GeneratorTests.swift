@@ -21,6 +21,7 @@ import Testing
       let texts = [
         RandomRun.text(seed: seed), RandomStates.text(seed: seed), RandomItems.text(seed: seed),
         RandomBlocks.text(seed: seed), RandomJob(seed: seed).text, RandomClients.text(seed: seed), claims.text(),
+        TaskLawTests.design(seed: seed % 16),
       ]
       for text in texts {
         if names.contains(where: { name in text.withCString { strstr($0, "\(name):") != nil } }) { keys.add(text) }

@@ -181,7 +181,7 @@ extension ReferenceJudge {
     case .slow(_, let amount, let length), .skew(_, let amount, let length): amount + length
     case .partition(_, _, _, let length), .message(.delay(let length), _): length
     case .deploy(let id, let grace, _): graph[id].machineCount > 1 ? .zero : grace + .seconds(1)
-    case .message, .poison, .hold, .redrive: .zero
+    case .message, .poison, .lostResult, .hold, .redrive: .zero
     }
   }
 

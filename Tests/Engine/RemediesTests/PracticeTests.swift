@@ -186,12 +186,12 @@ import Testing
     #expect(check(load(text)).search?.violations.contains { $0.code == .dup } == true)
   }
 
-  @Test(arguments: [("pubsub_ordered", true), ("pubsub", false)])
-  func `a publisher that never gives up loses a message only by its death`(product: String, dies: Bool) throws {
+  @Test(arguments: ["pubsub_ordered", "pubsub"])
+  func `a publisher that buffers loses a message by its death`(product: String) throws {
     let loaded = load(try fixture("practice/pubsub-ordered.yaml").replacing("pubsub_ordered", with: product))
     var report = check(loaded)
     report.tryDefaults(of: loaded, CheckOptions(run: idealLogs, rules: RuleOptions()))
     let faults = try #require(report.harmfulDefaults?.first?.run).faults.texts
-    #expect(faults.contains { $0.contains("crash: shop") } == dies, "\(faults)")
+    #expect(faults.contains { $0.contains("crash: shop") }, "\(faults)")
   }
 }

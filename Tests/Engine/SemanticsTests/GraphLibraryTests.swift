@@ -30,8 +30,10 @@ import Testing
     let graph = try #require(loaded.graph, "\(loaded.diagnostics)")
     #expect(loaded.diagnostics.isEmpty)
     #expect(!graph.summary.isEmpty)
+    // Their runs show anomalies that break nothing. To list such a code would excuse it in the search.
+    let omitsCodes = ["agent-runs", "saleor-checkout"].contains { file.hasSuffix("\($0)/repaired.yaml") }
     for scenario in graph.scenarios {
-      #expect(scenario.outcome != nil, "\(scenario.name) declares no outcome")
+      #expect(scenario.outcome != nil || omitsCodes, "\(scenario.name) declares no outcome")
       #expect(scenario.claims.contains { $0.key == "result" }, "\(scenario.name) states no result")
     }
   }
@@ -100,7 +102,8 @@ extension Fault {
     switch kind {
     case .crash(.logReplica, _, _), .crash(.journalReplica, _, _), .pause(.logReplica, _), .pause(.journalReplica, _):
       true
-    case .crash, .pause, .down, .slow, .skew, .poison, .partition, .message, .deploy, .hold, .redrive: false
+    case .crash, .pause, .down, .slow, .skew, .poison, .lostResult, .partition, .message, .deploy, .hold, .redrive:
+      false
     }
   }
 }

@@ -46,6 +46,15 @@ import Testing
     #expect(try #require(Lab.record(plain, calm, RunOptions(seed: 1, logs: .ideal))).instants.isEmpty)
   }
 
+  @Test func `a lost result replays`() throws {
+    let (loaded, design) = try graph("nodes: {web: {kind: client, do: [{do: [{effect: pay}], retry: 1}]}}")
+    let fault = try GraphReader.decodeFault("{drop: web/pay}", in: design).get()
+    let plan = try #require(Lab.plan(design, scenario: nil, faults: [fault]))
+    let file = try #require(Lab.record(loaded, plan, RunOptions(seed: 1, logs: .ideal)))
+    let replay = try #require(Lab.replay(file).replay)
+    #expect(replay.divergedAt == nil && replay.difference == nil && replay.steps == file.actions.count)
+  }
+
   @Test func `faults that strike what is down already replay too`() throws {
     let (loaded, graph) = try graph(SmallDesigns.queued)
     let texts = [

@@ -25,9 +25,10 @@ enum EndlessLock: Rule {
   static func findings(in design: Design) -> [Finding] {
     let graph = design.graph
     return graph.nodes.compactMap { node in
-      guard node.lockLease == .forever, node.work != .durable, let field = node.serial else { return nil }
+      guard node.lockLease == .forever, node.work != .durable else { return nil }
+      let work = node.serial.map { "work for that `\(graph[$0])`" } ?? "all its work"
       return Finding(
-        node.name, "if `\(node.name)` crashes holding its lock, work for that `\(graph[field])` is blocked forever",
+        node.name, "if `\(node.name)` crashes holding its lock, \(work) is blocked forever",
         at: .path(["nodes", node.name, "serial", "lease"]))
     }
   }

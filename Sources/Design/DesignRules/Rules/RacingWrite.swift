@@ -131,7 +131,7 @@ enum RacingWrite: Rule {
     """
     name: checkout
     nodes:
-      web: {kind: client, concurrency: 2, do: [{call: shop}]}
+      web: {kind: client, do: [{call: shop}]}
       shop:
         concurrency: 10
         do:

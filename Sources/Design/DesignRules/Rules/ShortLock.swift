@@ -27,7 +27,7 @@ enum ShortLock: Rule {
     let graph = design.graph
     return graph.nodeIDs.compactMap { id in
       let node = graph[id]
-      guard let lease = node.lockLease, let field = node.serial else { return nil }
+      guard let lease = node.lockLease else { return nil }
       let slow = node.handlers.filter {
         node.statedRuntime ?? design.coupling.slowest.work[$0.index] ?? .forever > lease
       }
@@ -36,9 +36,9 @@ enum ShortLock: Rule {
         !design.index.steps(of: handler).contains { graph[$0].row?.isGuarded == true && !graph.usesMemory($0) }
       }
       guard let handler = race.map({ graph[$0.write].handler }) ?? unfenced else { return nil }
+      let overlap = node.serial.map { "work on one `\(graph[$0])`" } ?? "overlap"
       return Finding(
-        node.name,
-        "`\(node.name)` can outlast the lease of its lock, so two attempts can work on one `\(graph[field])`",
+        node.name, "`\(node.name)` can outlast the lease of its lock, so two attempts can \(overlap)",
         at: .path(["nodes", node.name, "serial", "lease"]),
         names: design.index.steps(of: handler).compactMap(design.effectName),
         related: race.map { [.init(.step($0.write), "both attempts write here")] } ?? [],

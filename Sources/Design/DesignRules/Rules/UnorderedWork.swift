@@ -115,7 +115,7 @@ enum UnorderedWork: Rule {
   /// Two triggers of one value that the node works on at the same time.
   private static func race(at id: NodeID, for trigger: Trigger, _ field: NameID, _ graph: Graph) -> Finding? {
     let node = graph[id]
-    guard node.serial != field else { return nil }
+    guard node.serial != field, !node.hasOneLock else { return nil }
     if node.acknowledgement == .end, comesInTurn(trigger, graph) { return nil }
     if node.work == .durable {
       return Finding(

@@ -97,6 +97,10 @@ public enum DiagnosticCode: String, CaseIterable, Sendable {
   case idleRow = "HW054"
   /// A text that is read as one stable field, but does not look like the name of one (warning).
   case unclearField = "HW055"
+  /// A key that can have no effect in this design (warning).
+  case idleKey = "HW056"
+  /// A value above the maximum of the real product (warning).
+  case beyondProduct = "HW057"
 }
 
 extension Diagnostic {

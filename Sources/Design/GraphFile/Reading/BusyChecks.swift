@@ -19,8 +19,11 @@ extension GraphAssembly {
 
   private func obstacle(toBusyOf node: Node, _ design: GraphIndex) -> (text: String, hint: String)? {
     if node.kind == .stream { return ("a stream job", "remove `busy`, or write `kind: service`") }
-    if node.handlers.contains(where: { graph[$0].isVisit }) {
-      return ("a `scan`", "move the scan to a node of its own, which calls this one")
+    if node.hasOneLock, node.busy != .refuse {
+      return ("one lock for the node", "add `by: FIELD`, or write `busy: refuse`")
+    }
+    if !node.hasOneLock, node.handlers.contains(where: { graph[$0].isVisit }) {
+      return ("a `scan`", "leave out `by` to lock the whole scan, or move it to a node that calls this one")
     }
     let readers = node.handlers.flatMap { handler in graph[handler].channels.map { graph.reader(handler, of: $0) } }
     if readers.contains(where: { $0.batch > 1 }) {

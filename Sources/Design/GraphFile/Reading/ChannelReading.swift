@@ -169,6 +169,7 @@ extension GraphAssembly {
     let hasDeadLetters = keys["dlq"].map { $0.flag != false } ?? false
     channel.parksExpired = keys["dlq_expired"]?.flag ?? (keys.traits.parksExpired && hasDeadLetters)
     channel.retriesAfterCrash = keys.traits.retriesAfterCrash
+    channel.producerTimeout = keys.traits.producerTimeout
     if channel.kind == .topic {
       if let fifo = keys["fifo"] { channel.order = fifo.flag.map { $0 ? .partition : TopicOrder.none } ?? .key }
       if let start = keys["start"]?.word(StartPosition.self) { channel.start = start }

@@ -99,7 +99,7 @@ extension GraphAssembly {
     let recipients = design.recipients(of: id)
     guard !recipients.isEmpty, channel.subscriptions.isEmpty, design.channels(parkingIn: id).isEmpty else { return [] }
     let events = eachOnce(recipients.flatMap(design.steps(of:)).compactMap { graph[$0].when })
-    guard channel.kind == .topic, !events.isEmpty else {
+    guard !events.isEmpty else {
       return [EntryPoint(name: channel.name, source: .channel(id, event: nil))]
     }
     return events.map { EntryPoint(name: "\(channel.name).\(graph[$0])", source: .channel(id, event: $0)) }

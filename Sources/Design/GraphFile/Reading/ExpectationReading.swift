@@ -138,7 +138,7 @@ extension GraphAssembly {
   }
 
   private var handlerTitles: [String] {
-    graph.handlerIDs.filter { graph[$0].name != nil && !graph[$0].isVisit }.map(graph.title(of:))
+    graph.handlerIDs.filter { graph[$0].name != nil && !graph[$0].isNested }.map(graph.title(of:))
   }
 
   private mutating func names(_ list: [Item]?, _ known: Set<NameID>, also branches: Set<String> = []) -> [NameID] {
@@ -320,7 +320,9 @@ extension GraphAssembly {
     warnAboutLookalikes(design)
     warnAboutWaits()
     warnAboutMessageDelays(design)
+    warnAboutMaxima(design)
     warnAboutIdleRows(design)
+    warnAboutIdleKeys(design)
   }
 
   /// A wait is completed by a `signal`, a `reply_to` of its node, or a handler of its node with its name.

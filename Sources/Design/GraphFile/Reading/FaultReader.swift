@@ -42,9 +42,9 @@ struct FaultReader {
     case .down: kind = own.map { .down($0, for: lasting) }
     case .slow: kind = own.map { .slow($0, by: by, for: lasting) }
     case .skew: kind = own.map { .skew($0, by: by, for: lasting) }
-    case .poison: kind = poisoned(pair.value, &findings).map { .poison($0) }
+    case .poison: kind = step(at: pair.value, &findings).map { .poison($0) }
     case .partition: kind = partition(pair.value, lasting, &findings)
-    case .drop: kind = link(pair.value, &findings).map { .message(.drop, $0) }
+    case .drop: kind = dropped(pair.value, &findings)
     case .duplicate: kind = link(pair.value, &findings).map { .message(.duplicate, $0) }
     case .delay: kind = link(pair.value, &findings).map { .message(.delay(by: by), $0) }
     case .reorder: kind = link(pair.value, &findings).map { .message(.reorder, $0) }
@@ -225,7 +225,20 @@ struct FaultReader {
     return nil
   }
 
-  private func poisoned(_ item: Item, _ findings: inout Findings) -> StepID? {
+  /// A message, or the result of a step.
+  private func dropped(_ item: Item, _ findings: inout Findings) -> FaultKind? {
+    guard let text = item.text, ScalarReading.link(text) == nil, text.contains("/") else {
+      return link(item, &findings).map { .message(.drop, $0) }
+    }
+    guard let step = step(at: item, &findings) else { return nil }
+    if graph.canLoseResult(step) { return .lostResult(step) }
+    findings.error(
+      .malformedValue, at: item, "only an `effect`, a `tx`, or a `write` that commits by itself has a result to lose",
+      hint: "for a call or a message, write `SENDER -> RECEIVER`")
+    return nil
+  }
+
+  private func step(at item: Item, _ findings: inout Findings) -> StepID? {
     guard let text = item.text else { return nil }
     guard let slash = text.firstIndex(of: "/") else {
       findings.error(.malformedValue, at: item, "the target of `poison` is a step: `NODE/STEP` or `NODE/handler/STEP`")

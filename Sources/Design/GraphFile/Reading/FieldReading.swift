@@ -47,6 +47,14 @@ extension GraphAssembly {
       hint: "if that is right, name it like `order_id`; if a retry has another value, write `uuid`; for no key, `none`")
   }
 
+  /// True for `serial: true`, and for a map without `by`.
+  mutating func isOneLock(_ serial: Item?) -> Bool {
+    guard let text = serial?.text else { return serial?.pairs != nil && serial?["by"] == nil }
+    guard !readsFieldsLiterally, Spelling.flag(text) == true else { return false }
+    sources.reinterpretedFields.insert(text)
+    return true
+  }
+
   /// The field of a lock. A lock on a value that each attempt makes anew excludes nobody.
   mutating func lockField(_ serial: Item?) -> NameID? {
     guard let item = serial?["by"] ?? serial else { return nil }

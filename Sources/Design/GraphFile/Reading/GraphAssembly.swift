@@ -26,9 +26,9 @@ struct GraphAssembly {
   var rowPositions: [String: Int] = [:]
   /// The declared rows whose values could not be read.
   var faultyRows = RowSet()
-  /// The handlers of scans that have not been read yet, and for each the handler that has its scan.
-  var unclaimedVisits: [HandlerID] = []
-  var visitOwners: [HandlerID: HandlerID] = [:]
+  /// The nested handlers whose step has not been read yet, and for each the handler in which the file has it.
+  var unclaimedHandlers: [HandlerID] = []
+  var outerHandlers: [HandlerID: HandlerID] = [:]
   /// Of the declared channels and nodes.
   var channelSettings: [ChannelID: Settings] = [:]
   var nodeSettings: [NodeID: Settings] = [:]

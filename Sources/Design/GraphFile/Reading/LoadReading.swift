@@ -79,7 +79,7 @@ extension GraphAssembly {
     for pair in ["max_waiting", "max_wait"].compactMap(keys.written.pair) {
       if node.kind == .client {
         findings.warning(.misplacedKey, at: pair.key, "`\(pair.name)` has no effect: nothing waits at a client")
-      } else if node.work == .durable, pair.name == "max_wait" ? node.serial == nil : !node.statesConcurrency {
+      } else if node.work == .durable, pair.name == "max_wait" ? !node.isSerial : !node.statesConcurrency {
         findings.warning(
           .misplacedKey, at: pair.key, "`\(pair.name)` has no effect: a durable node accepts each run at once",
           hint: "limit it with `concurrency` and `max_waiting`")

@@ -82,8 +82,8 @@ struct MainPath {
 
   private mutating func follow(_ step: StepID) {
     for handler in design.receivers(of: step) { reach(handler) }
-    guard case .publish(let publish) = graph[step].verb, let name = publish.event,
-      events.insert(Event(channel: publish.channel, name: name)).inserted
+    guard let channel = graph[step].verb.output, let name = graph[step].verb.event,
+      events.insert(Event(channel: channel, name: name)).inserted
     else { return }
     for handler in design.receivers(of: step) {
       stepsToDo += expecting.removeValue(forKey: Expected(handler: handler, event: name)) ?? []

@@ -45,7 +45,7 @@ extension GraphAssembly {
           findings.error(.missingKey, at: pair.key, "\(noun) needs `do` or `handlers`")
         }
       }
-      addVisitHandlers(of: index)
+      addNestedHandlers(of: index)
     }
   }
 

@@ -191,9 +191,10 @@ extension GraphAssembly {
   }
 
   mutating func readLock(_ item: Item?, into node: inout Node) {
-    node.serial = lockField(item)
-    if node.serial != nil { node.busy = item?["busy"]?.word(BusyPolicy.self) ?? .wait }
-    guard node.serial != nil, let lease = item?.pair("lease") else { return }
+    node.hasOneLock = isOneLock(item)
+    node.serial = node.hasOneLock ? nil : lockField(item)
+    if node.isSerial { node.busy = item?["busy"]?.word(BusyPolicy.self) ?? .wait }
+    guard node.isSerial, let lease = item?.pair("lease") else { return }
     node.lockLease = lease.value.limit
     if node.kind == .stream {
       findings.error(.misplacedKey, at: lease.key, "a stream job cannot use a stored lock", hint: "remove `lease`")

@@ -142,10 +142,19 @@ func problem(ofName text: String, as kind: Shape.Name) -> String? {
     previous = byte
   }
   if text.utf8.first == 0x20 || text.utf8.last == 0x20 { return "a name cannot begin or end with a space" }
+  if text.hasPrefix("::") || hasRunnerCommand(text) { return runnerCommandProblem }
   let isAscii = text.utf8.allSatisfy { $0 < 0x80 }
   if !isAscii, text.unicodeScalars.contains(where: isInvisible) { return "a name cannot contain invisible characters" }
   return nil
 }
+
+/// True if a CI runner would take a line of output with this text for a command, wherever the line is wrapped.
+func hasRunnerCommand(_ text: String) -> Bool {
+  guard text.utf8.contains(where: { $0 == UInt8(ascii: ":") || $0 == UInt8(ascii: "#") }) else { return false }
+  return text.contains(/(^|\s)::[A-Za-z].*::|##(vso)?\[/)
+}
+
+let runnerCommandProblem = "a CI runner would take this for a command, so it cannot begin with `::` or contain `##[`"
 
 extension SimDuration {
   /// As a graph file writes it; nil for any other text.

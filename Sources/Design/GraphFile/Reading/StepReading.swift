@@ -54,6 +54,7 @@ extension GraphAssembly {
     graph.steps.append(
       Step(handler: handler, parent: parent, label: label(verb), verb: .checkpoint, when: intern(item["when"])))
     sources.steps.append(item)
+    if graph[handler].isBackgroundTask { checkStepOfTask(item, verb: verb) }
     if isInActivity {
       readStepOfActivity(id, item, verb: verb)
     } else if verb.name != "choose" {
@@ -67,7 +68,7 @@ extension GraphAssembly {
     if verb.name == "read" || verb.name == "write" { readRow(of: id, item) }
     if verb.name == "scan" { readScan(of: id, item) }
     if verb.name == "each" || verb.name == "choose" { graph.steps[id.index].itemField = optionalField(item["by"]) }
-    if verb.name == "do" || verb.name == "call" { readDeadline(of: id, item) }
+    if meaning.isBlock || verb.name == "call" { readDeadline(of: id, item) }
     if verb.name == "tx" { readIsolation(of: id, item) }
     if meaning.isUnconfirmed, isWrittenInTransaction(id), let key = item.pair("await")?.key {
       findings.error(.misplacedKey, at: key, "a message in a `tx` goes through the outbox, which always waits")
@@ -119,7 +120,7 @@ extension GraphAssembly {
   private mutating func meaning(_ verb: Pair, _ item: Item, _ id: StepID, _ handler: HandlerID) -> Verb? {
     let value = verb.value
     switch verb.name {
-    case "compute": return .compute(takes: (item["takes"] ?? value).latency ?? .immediately)
+    case "compute": return .compute(takes: item["takes"]?.latency ?? duration(inName: value, of: id))
     case "call": return call(value, item, id, handler).map { .call($0) }
     case "send": return send(value, item)
     case "publish": return publish(value, item)
@@ -131,7 +132,7 @@ extension GraphAssembly {
     case "effect": return intern(value).map { .effect(effect: $0, key: idempotencyKey(of: item)) }
     case "tx":
       return .transaction(steps: readSteps(value, handler, parent: id), dedup: item["dedup"]?.flag ?? true)
-    case "do": return .block(block(value, item, id))
+    case "do": return item.backgroundTask == nil ? .block(block(value, item, id)) : task(verb, item, id)
     case "checkpoint": return value.text == nil ? nil : .checkpoint
     case "wait": return wait(value, item, id).map { .wait($0) }
     case "choose": return choose(value, item, id, handler)
@@ -148,6 +149,22 @@ extension GraphAssembly {
   }
 
   // MARK: Verbs with modifiers
+
+  /// The time that the name of a `compute` spells, in any way that `takes` accepts.
+  private mutating func duration(inName name: Item, of id: StepID) -> DurationRange {
+    let text = name.text ?? ""
+    if let spelled = try? Shape.Scalar.latency.canonical(text), let time = try? ScalarReading.latency(spelled).get() {
+      if spelled != text { graph.stepsUntimedByRelease6.append(id) }
+      return time
+    }
+    // A number without a known unit, a time of the clock, or a duration of ISO 8601.
+    if text.wholeMatch(of: /[\d.,:]+( ?[mM]| [A-Za-z]+)?|P(\d+[DW])?(T(\d+[HMS])+)?/) != nil, text != "P" {
+      findings.warning(
+        .idleKey, at: name, "`\(shortened(text))` is read as a name, so this step takes no time",
+        hint: "write a duration with its unit, such as `2m` or `120s`")
+    }
+    return .immediately
+  }
 
   private mutating func each(_ value: Item, _ item: Item, _ id: StepID, _ handler: HandlerID) -> Verb? {
     guard let count = value.count else { return nil }
@@ -174,7 +191,7 @@ extension GraphAssembly {
       findings.error(.malformedName, at: value, "`\(shortened(text))` names no node")
       return nil
     }
-    guard let callee = handlerIDs[target.index][method ?? ""] else {
+    guard let callee = handlerIDs[target.index][method ?? ""], !graph[callee].isNested else {
       reportHandler(value, target, method)
       return nil
     }
@@ -195,11 +212,13 @@ extension GraphAssembly {
 
   private mutating func reportHandler(_ value: Item, _ target: NodeID, _ method: String?) {
     let node = graph[target]
-    let names = node.handlers.filter { !graph[$0].isVisit }.compactMap { graph[$0].name }
+    let names = node.handlers.filter { !graph[$0].isNested }.compactMap { graph[$0].name }
     // A node whose own mistake is reported has no handlers, through no fault of its callers.
     if node.handlers.isEmpty { return }
     guard let method else {
-      let callable = node.handlers.filter { graph[$0].triggers.contains(.rpc) }.compactMap { graph[$0].name }
+      let callable = node.handlers.filter { graph[$0].triggers.contains(.rpc) && !graph[$0].isNested }.compactMap {
+        graph[$0].name
+      }
       let candidates = (callable.isEmpty ? names : callable).prefix(4).map { "`\(node.name).\($0)`" }
       findings.error(
         .unknownHandler, at: value, "`\(shortened(node.name))` has named handlers: say which one",
@@ -222,6 +241,7 @@ extension GraphAssembly {
       var send = Send(
         channel: channel, key: messageKey(item, on: channel), delay: item["delay"]?.duration ?? .zero,
         replyTo: intern(item["reply_to"]))
+      send.event = intern(item["event"])
       send.isAwaited = item["await"]?.flag ?? true
       return .send(send)
     }

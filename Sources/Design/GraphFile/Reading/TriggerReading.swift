@@ -10,7 +10,7 @@ extension GraphAssembly {
     // A dead-letter queue that only a consumer's policy implies is known once the other triggers are.
     var waiting: [(handler: HandlerID, item: Item, name: String)] = []
     for index in graph.nodes.indices {
-      for handler in graph.nodes[index].handlers where !graph[handler].isVisit {
+      for handler in graph.nodes[index].handlers where !graph[handler].isNested {
         readTriggers(of: handler, of: index, &waiting)
       }
     }

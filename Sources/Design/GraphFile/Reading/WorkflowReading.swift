@@ -50,9 +50,9 @@ extension GraphAssembly {
     for (index, node) in graph.nodes.enumerated() where node.kind == .external {
       let item = sources.nodes[index].value
       guard item["do"] != nil, item["trigger"] == nil,
-        !node.handlers.contains(where: { !graph[$0].isVisit && design.isTriggered($0) })
+        !node.handlers.contains(where: { !graph[$0].isNested && design.isTriggered($0) })
       else { continue }
-      for handler in node.handlers where !graph[handler].isVisit { graph.handlers[handler.index].triggers = [.start] }
+      for handler in node.handlers where !graph[handler].isNested { graph.handlers[handler.index].triggers = [.start] }
     }
   }
 

@@ -83,5 +83,6 @@ extension RealSystem {
   private static let sqsQueue = ProductFacts(
     isSQSQueue: true, leasePerRuntime: 6, fewestDeliveriesToFunction: 5, mappingBatch: 10,
     deadLetterSetting: "redrive policy", maxima: sqsMaxima)
-  static let sqsMaxima: Defaults = "lease: 12h, max_hold: 12h, retention: 14d, max_deliveries: 1000, backoff: 12h"
+  static let sqsMaxima: Defaults =
+    "lease: 12h, max_hold: 12h, retention: 14d, max_deliveries: 1000, backoff: 12h, delay: 15m"
 }

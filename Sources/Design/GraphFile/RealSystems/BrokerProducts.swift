@@ -37,19 +37,20 @@ extension RealSystem {
       name: "kafka", title: "Apache Kafka, consumer group of the Java client",
       defaults: "\(kafkaTopic), lease: 45s, max_hold: 5m, fifo: true, dedup: session",
       reader: "commit: 5s, prefetch: 500", functionReader: "batch: 100, window: 500ms, partial: all, commit: batch",
+      traits: Traits(producerTimeout: .seconds(120)),
       facts: ProductFacts(isMappedAsStream: true, keepsAbortedRecords: true),
       tracing: Tracing(library: .brave, systems: ["kafka"], attributes: ["kafka.topic"]),
       client: [.bufferedKafkaSend, .kafkaPoll, .skippedInKafka, .uncommittedReads(see: "isolation.level")]),
     RealSystem(
       name: "kafka_librdkafka", title: "Apache Kafka, consumer group of librdkafka",
       defaults: "\(kafkaTopic), lease: 45s, max_hold: 5m, fifo: true, dedup: none",
-      reader: "commit: 5s, prefetch: 100000", consumer: "ack: poll",
+      reader: "commit: 5s, prefetch: 100000", consumer: "ack: poll", traits: Traits(producerTimeout: .seconds(300)),
       facts: ProductFacts(isMappedAsStream: true, keepsAbortedRecords: true),
       tracing: Tracing(library: .brave),
       client: [
         ClientDefault(
           .confirmation, "false", "`produce()` only buffers, and gives up after five minutes, even in `flush()`",
-          see: "what reads the delivery report, and `message.timeout.ms`", givesUpAfter: .seconds(300)),
+          see: "what reads the delivery report, and `message.timeout.ms`"),
         .skippedInKafka,
       ]),
     RealSystem(
@@ -58,7 +59,7 @@ extension RealSystem {
         \(kafkaTopic), lease: 45s, max_hold: 5m, max_deliveries: 10, counts: failures, backoff: 0s, fifo: true, \
         dedup: session
         """,
-      reader: "commit: batch",
+      reader: "commit: batch", traits: Traits(producerTimeout: .seconds(120)),
       facts: ProductFacts(keepsAbortedRecords: true),
       tracing: Tracing(library: .brave),
       client: [.bufferedKafkaSend, .kafkaPoll, .uncommittedReads(see: "isolation.level")]),
@@ -66,7 +67,7 @@ extension RealSystem {
       name: "kafka_share", title: "Apache Kafka, share group",
       defaults: "\(kafkaTopic), lease: 30s, max_deliveries: 5, backoff: 0s, fifo: false, dedup: session",
       reader: "batch: 500, commit: batch, pull: true",
-      traits: Traits(renewsLease: false),
+      traits: Traits(renewsLease: false, producerTimeout: .seconds(120)),
       facts: ProductFacts(keepsAbortedRecords: true, maxima: "lease: 1h, max_deliveries: 10"),
       tracing: Tracing(library: .brave),
       client: [
@@ -78,17 +79,17 @@ extension RealSystem {
     RealSystem(
       name: "pulsar", title: "Apache Pulsar, exclusive or failover subscription",
       defaults: "\(pulsarTopic), partitions: 1, fifo: true", reader: pulsarReader,
-      traits: Traits(keepsUnread: false),
+      traits: pulsarTraits,
       tracing: Tracing(systems: ["pulsar"]),
       client: [.overtakenInPulsar]),
     RealSystem(
       name: "pulsar_shared", title: "Apache Pulsar, shared subscription",
       defaults: "\(pulsarTopic), fifo: false", reader: pulsarReader,
-      traits: Traits(keepsUnread: false)),
+      traits: pulsarTraits),
     RealSystem(
       name: "pulsar_key_shared", title: "Apache Pulsar, key-shared subscription",
       defaults: "\(pulsarTopic), fifo: key", reader: pulsarReader,
-      traits: Traits(keepsUnread: false),
+      traits: pulsarTraits,
       client: [.overtakenInPulsar]),
     RealSystem(
       name: "redis_stream", title: "Redis Streams, consumer group",
@@ -116,6 +117,7 @@ extension RealSystem {
     kind: topic, log: {protocol: bookkeeper, ensemble: 2, write_quorum: 2, ack_quorum: 2}, lease: 30s, max_hold: \
     forever, backoff: [1m], counts: failures, on_crash: requeue, dedup: none, retention: forever, start: latest
     """
+  private static let pulsarTraits = Traits(keepsUnread: false, producerTimeout: .seconds(30))
   /// The Java client collects acknowledgements for 100 ms before it sends them.
   private static let pulsarReader: Defaults = "commit: 100ms, prefetch: 1000"
 }

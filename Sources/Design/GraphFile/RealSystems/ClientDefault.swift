@@ -1,5 +1,3 @@
-package import Primitives
-
 /// A default of a real client library that is less careful than the model. Whether it applies depends on the user's
 /// code, so `check` tries it where a file leaves the key open (docs/pass.md#the-defaults-of-real-clients).
 package struct ClientDefault: Equatable, Sendable {
@@ -22,15 +20,12 @@ package struct ClientDefault: Equatable, Sendable {
   package let behaviour: String
   /// Where to look in the real code or configuration.
   package let realSetting: String
-  /// How long a producer that buffers repeats a send in the background. May be `forever`.
-  package let givesUpAfter: SimDuration?
 
-  init(_ key: Key, _ value: String, _ behaviour: String, see realSetting: String, givesUpAfter: SimDuration? = nil) {
+  init(_ key: Key, _ value: String, _ behaviour: String, see realSetting: String) {
     self.key = key
     self.value = value
     self.behaviour = behaviour
     self.realSetting = realSetting
-    self.givesUpAfter = givesUpAfter
   }
 
   /// `await: false`.
@@ -45,7 +40,7 @@ extension ClientDefault {
 
   static let bufferedKafkaSend = ClientDefault(
     .confirmation, "false", "`send()` only buffers, until the process dies or two minutes have passed",
-    see: "what reads the result of `send()`, and `delivery.timeout.ms`", givesUpAfter: .seconds(120))
+    see: "what reads the result of `send()`, and `delivery.timeout.ms`")
 
   static let kafkaPoll = ClientDefault(
     .poll, "500", "a poll takes up to 500 records", see: "`max.poll.records` and `max.poll.interval.ms`")

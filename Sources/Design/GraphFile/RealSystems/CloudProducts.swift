@@ -10,10 +10,11 @@ extension RealSystem {
         kind: topic, log: {protocol: ideal}, lease: 10s, max_hold: 1h, backoff: 0s, fifo: false, dedup: none, \
         retention: 7d
         """,
-      reader: "prefetch: 1000", traits: Traits(deliveriesBeforeParking: 5, keepsUnread: false, hasOffsets: false),
+      reader: "prefetch: 1000",
+      traits: Traits(deliveriesBeforeParking: 5, keepsUnread: false, hasOffsets: false, producerTimeout: .seconds(600)),
       facts: pubSub,
       tracing: Tracing(library: .pubSub, systems: ["gcp_pubsub"], namesSubscriptions: true),
-      client: pubSubClient(givingUpAfter: .seconds(600))),
+      client: pubSubClient(buffering: "until the process dies or ten minutes have passed")),
     RealSystem(
       name: "pubsub_ordered", title: "Google Pub/Sub with ordering keys",
       defaults: """
@@ -21,10 +22,10 @@ extension RealSystem {
         retention: 7d
         """,
       reader: "partial: rest, prefetch: 1000",
-      traits: Traits(deliveriesBeforeParking: 5, keepsUnread: false, hasOffsets: false),
+      traits: Traits(deliveriesBeforeParking: 5, keepsUnread: false, hasOffsets: false, producerTimeout: .forever),
       facts: pubSub,
       tracing: Tracing(library: .pubSub, namesSubscriptions: true),
-      client: pubSubClient(givingUpAfter: .forever)),
+      client: pubSubClient(buffering: "until the process dies")),
     RealSystem(
       name: "servicebus", title: "Azure Service Bus queue",
       defaults: """
@@ -61,12 +62,10 @@ extension RealSystem {
       ]),
   ]
 
-  private static func pubSubClient(givingUpAfter limit: SimDuration) -> [ClientDefault] {
-    let end = limit.finite == nil ? "until the process dies" : "until the process dies or ten minutes have passed"
-    return [
+  private static func pubSubClient(buffering end: String) -> [ClientDefault] {
+    [
       ClientDefault(
-        .confirmation, "false", "`publish()` only buffers, \(end)", see: "what reads the result of `publish()`",
-        givesUpAfter: limit),
+        .confirmation, "false", "`publish()` only buffers, \(end)", see: "what reads the result of `publish()`"),
       .threads(10, see: "the `scheduler` and `flow_control` of `subscribe()` in Python"),
     ]
   }

@@ -47,6 +47,8 @@ struct RealSystem: Sendable {
     var keepsUnread = true
     /// False for a topic whose broker tracks each message, so that a reader has no position to lose.
     var hasOffsets = true
+    /// How long the client repeats a send that nobody awaits; nil if it has no buffer.
+    var producerTimeout: SimDuration?
     /// True for the change stream of a table, which has a record for each commit that changes an item.
     var recordsChanges = false
     /// How long the engine deduplicates workflow starts that have a key (`dedup_window`).
@@ -86,10 +88,16 @@ struct RealSystem: Sendable {
     return products.first { $0.name == name }?.defaults.item["kind"]?.text
   }
 
-  /// A hint for a product or engine name written under the wrong key, such as `kind: sqs` or `work: temporal`.
+  /// A hint for a product or engine name written under the wrong key, such as `kind: sqs` or `work: temporal`, and for
+  /// the name of a family of products, such as `celery`.
   static func hint(for text: String, insteadOf words: [String]) -> String? {
     if words.contains("queue"), let name = Spelling.word(text, among: products.map(\.name)) {
       return "write the channel as `{product: \(name)}`"
+    }
+    let family = text.lowercased()
+    let members = words.filter { $0.hasPrefix(family + "_") || family == "sns" && $0 == "lambda_async" }
+    if words == products.map(\.name), !members.isEmpty {
+      return "say which: \(members.map { "`\($0)`" }.joined(separator: ", "))"
     }
     guard words.contains("durable") || words.contains("stream") else { return nil }
     return Spelling.word(text, among: engines.map(\.name)).map { "write `engine: \($0)`" }

@@ -1,4 +1,5 @@
 import Primitives
+import ProgressGraph
 
 /// The parts of the article on a product or an engine that follow from its defaults.
 package struct SystemDescription: Sendable {
@@ -40,6 +41,9 @@ extension RealSystem.Traits {
       deliveriesBeforeParking.map { "With a `dlq`, `max_deliveries` is \($0)." },
       parksAtLimit ? "With `max_deliveries`, `dlq` is `true`." : nil,
       retriesAfterCrash ? nil : "A lease that expires ends a record's deliveries, whatever `max_deliveries` says.",
+      producerTimeout.map {
+        "A send with `await: false` is buffered, and repeated \($0.finite.map { "for \($0.written)" } ?? "without a limit")."
+      },
       parksExpired ? "With a `dlq` on the channel, `dlq_expired` is `true`." : nil,
       formerReplicas.map { "With one replica, a fault on any of the first \($0) affects that one." },
       functionQueue.text.isEmpty

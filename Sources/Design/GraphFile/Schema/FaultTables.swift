@@ -8,7 +8,9 @@ extension StepTables {
     _ keyword: FaultKeyword, _ summary: String, details: String? = nil, _ modifiers: [Table.Key] = []
   ) -> Variant {
     let details = keyword.points == .required ? needsPoint + (details.map { " " + $0 } ?? "") : details
-    let key = Table.Key(keyword.rawValue, shape(of: keyword.target), summary, details: details)
+    let key = Table.Key(
+      keyword.rawValue, keyword == .drop ? .scalar([.link, .name(.path)]) : shape(of: keyword.target), summary,
+      details: details)
     let common = (keyword.has(.unreachable) ? [jitter] : []) + (keyword.points == .instant ? [] : [nth])
     return variant(key, keys(of: keyword.points) + modifiers + common)
   }
@@ -47,7 +49,7 @@ extension StepTables {
   ]
 
   private static let messageFaults: [Variant] = [
-    fault(.drop, "A message is lost."),
+    fault(.drop, "A message is lost; or `NODE/STEP` acts, and reports a timeout."),
     fault(.duplicate, "A message arrives twice; a channel stores the record twice."),
     fault(.delay, "A message arrives late.", [by]),
     fault(.reorder, "The next message overtakes a message."),

@@ -43,11 +43,12 @@ extension Tables {
       "idempotency", .flag, "Externals only: whether it deduplicates requests by key.", default: "`false`",
       in: .stored(\Node.acceptsKeys)),
     .init(
-      "serial", .mixed(scalar: [.name(.other)], list: nil, map: .table(lock)),
-      "One work unit at a time for each value of this field.",
+      "serial", .mixed(scalar: [.flag, .name(.other)], list: nil, map: .table(lock)),
+      "One work unit at a time for each value of this field; with `true`, in the whole node.",
       details: "That is an actor or, as a map, [a stored lock](graph-file.md#locks).",
       in: .computed { (node: Node) in
-        SettingMap([("by", node.serial), ("lease", node.lockLease), ("busy", node.busy == .wait ? nil : node.busy)])
+        let busy = node.busy == .wait && !node.hasOneLock ? nil : node.busy
+        return SettingMap([("by", node.serial), ("lease", node.lockLease), ("busy", busy)])
       }),
     .init(
       "skip_poison", .word(of: PoisonPolicy.self), "What becomes of a record that fails on every attempt.",
@@ -149,7 +150,7 @@ extension Tables {
   private static let lock = Table(
     "a lock",
     [
-      .init("by", .anyName, required: true, "The field for each value of which there is one lock."),
+      .init("by", .anyName, "The field for each value of which there is one lock.", default: "one lock for the node"),
       .init(
         "lease", .scalar([.word(["forever"]), .duration]),
         "How long the lock lasts at most, whether its holder is dead or still working."),

@@ -56,6 +56,9 @@ struct Respelling {
     if case .name = forms.last, names.contains(text) {
       return Item(content: item.content, place: item.place, typed: text, origin: item.origin)
     }
+    if forms.count == 2, case (.flag, .name) = (forms[0], forms[1]), FieldSpelling.meansNone(text) {
+      return Item(content: .scalar("false", isPlain: true), place: item.place, typed: text, origin: item.origin)
+    }
     for form in forms {
       guard let canonical = try? form.canonical(text) else { continue }
       return Item(content: .scalar(canonical, isPlain: true), place: item.place, typed: text, origin: item.origin)

@@ -349,6 +349,7 @@ extension Findings {
   private func verdict(_ item: Item, _ text: String, _ form: Shape.Scalar) -> ScalarProblem? {
     switch form {
     case .name(let kind): problem(ofName: text, as: kind).map { .malformed($0) }
+    case .text where hasRunnerCommand(text): .malformed(runnerCommandProblem)
     case .text:
       text.unicodeScalars.contains(where: isInvisible) ? .malformed("text cannot contain control characters") : nil
     case .reason:

@@ -35,11 +35,11 @@ enum StepTables {
       [
         key, .init("delay", .duration, "Until it is visible.", in: .derived(\Send.delay)),
         .init("reply_to", .anyName, "The `wait` that the consumer's reply completes.", in: .derived(\Send.replyTo)),
-        confirmation,
+        event, confirmation,
       ]),
     verb(
       .init("publish", .anyName, "An event on a topic."),
-      [key, .init("event", .anyName, "The event's name.", in: .derived(\Step.verb.event)), confirmation]),
+      [key, event, confirmation]),
   ]
 
   private static let storage: [Variant] = [
@@ -121,7 +121,12 @@ enum StepTables {
       .init(
         "timeout", DeliveryTables.limit, "The limit for one attempt at an activity, with `attempts: server`.",
         default: "the node's; `none` around a wait for a signal", in: .derived(\BlockStep.timeout.finite)),
-    ] + DeliveryTables.retries.filter { activityKeys.contains($0.name) } + [within, onError])
+    ] + DeliveryTables.retries.filter { activityKeys.contains($0.name) } + [within, onError, background])
+
+  private static let background = Table.Key(
+    "await", .flag, "With `false`, the block is a background task: it runs beside the rest of the handler.",
+    default: "`true`", details: "See [background tasks](graph-file.md#background-tasks).",
+    in: .computed { (step: Step) in !step.verb.startsTask })
 
   /// The retry keys of a call that a block with `retry` has too.
   static let activityKeys = ["backoff", "factor", "max_backoff", "jitter", "exhausted"]
@@ -190,6 +195,9 @@ enum StepTables {
       steps, see [keys](graph-file.md#keys).
       """, in: .derived(\Step.verb.key))
 
+  private static let event = Table.Key(
+    "event", .anyName, "The name of the event or the kind of job, which `when` tests.", in: .derived(\Step.verb.event))
+
   private static let by = Table.Key(
     "by", .anyName, "A field that has its own value in each item or turn.",
     details: "Effects inside are [counted for each value](graph-file.md#items-and-turns).",
@@ -221,11 +229,10 @@ enum StepTables {
     ] + RowTables.read
 
   private static let confirmation = Table.Key(
-    "await", .flag, "With `false`, nobody waits for the broker, and a lost message is not sent again.",
-    default: "`true`",
+    "await", .flag, "With `false`, nobody waits for the broker.", default: "`true`",
     details: """
-      That is a producer that buffers, and is not flushed. A `transactional` handler or an `exactly_once` job still \
-      resends what it commits. Not in a `tx`.
+      A lost message is not sent again, unless the product's client [buffers it](graph-file.md#buffered-sends). \
+      A `transactional` handler or an `exactly_once` job still resends what it commits. Not in a `tx`.
       """,
     in: .computed { (step: Step) in !step.verb.isUnconfirmed })
 

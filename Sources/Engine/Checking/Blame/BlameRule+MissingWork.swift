@@ -54,8 +54,12 @@ extension BlameRule {
   }
 
   private var unconfirmed: Blame? {
-    guard ends.contains(where: { $0.node == nil }) else { return nil }
-    let lost = trace.indices.filter { trace[$0].isOne(of: .sentUnconfirmed) && trace.isNeverStored($0) }
+    let hitsChannel = ends.contains { $0.node == nil }
+    let lost = trace.indices.filter { position in
+      guard trace[position].isOne(of: .sentUnconfirmed), trace.isNeverStored(position) else { return false }
+      // A crash at no step is one that takes the sender's buffer with it.
+      return hitsChannel || fault?.step == nil && step(of: trace[position]).flatMap(graph.bufferTimeout) != nil
+    }
     guard let send = lost.first(where: { trace[$0].root == run.root }) ?? lost.first, let step = step(of: trace[send])
     else { return nil }
     return blame(Blame.ID(.unconfirmed), if: .unconfirmed(channel: trace[send].object), at: step)

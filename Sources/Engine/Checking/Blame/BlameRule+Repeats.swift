@@ -64,7 +64,7 @@ extension BlameRule {
     guard event.isOne(of: .called), step(of: event).flatMap({ graph[$0].verb.callee }) == graph[repeated].handler else {
       return false
     }
-    return code != .dup || event.links.message == run.finding.anomaly?.unit?.trigger
+    return code != .dup || graph[repeated].verb.startsTask || event.links.message == run.finding.anomaly?.unit?.trigger
   }
 
   /// How this event has made a step of the damaged request run again, and who did that; nil if it has not.
@@ -76,7 +76,7 @@ extension BlameRule {
     }
     // A counter that one request has changed twice can leave its range in another.
     guard event.root == run.root || code != .dup else { return nil }
-    if startsRepeat(event, of: step), let call = self.step(of: event) {
+    if !graph[handler].isBackgroundTask, startsRepeat(event, of: step), let call = self.step(of: event) {
       // The network can repeat a request that its caller has sent once.
       let isCopy =
         run.faults.contains { $0.kind.keyword == .duplicate }
@@ -93,6 +93,8 @@ extension BlameRule {
     {
       return (.getsAgain(channel: graph[channel].name), owner)
     }
-    return nil
+    // A task runs again if the step that starts it does.
+    return graph[handler].isBackgroundTask
+      ? graph.step(containing: handler).flatMap { restart(of: $0, by: event) } : nil
   }
 }

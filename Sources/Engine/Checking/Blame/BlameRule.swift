@@ -210,5 +210,5 @@ extension FaultPoint {
 
 extension Fault {
   /// The step at which it strikes; nil if that is none.
-  var step: StepID? { if case .poison(let step) = kind { step } else { point.step } }
+  var step: StepID? { kind.step ?? point.step }
 }

@@ -51,12 +51,8 @@ struct BlameSites {
 
   func node(of step: StepID) -> NodeID { graph[graph[step].handler].node }
 
-  /// The handler of a step as a headline names it. The steps of a scan go by the handler that scans.
-  func owner(of step: StepID) -> String {
-    let handler = graph[step].handler
-    if graph[handler].isVisit, let scan = graph.scan(of: handler) { return owner(of: scan) }
-    return graph.title(of: handler)
-  }
+  /// The handler of a step as a headline names it. The steps of a scan or a task go by the handler that has them.
+  func owner(of step: StepID) -> String { graph.title(of: graph.writtenHandler(of: graph[step].handler)) }
 
   func site(of step: StepID) -> String {
     let span = loaded.decoded.sources.span(of: step)

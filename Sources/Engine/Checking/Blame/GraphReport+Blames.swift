@@ -51,7 +51,12 @@ extension GraphReport {
       guard let id = search?.violations[position].blame?.id else { continue }
       search?.violations[position].blame?.id = windows.first(joinedWith: id)
     }
-    predictedBlames = findings.map { sites.predicted(by: $0).map(windows.first(joinedWith:)) }
+    let runs = open.compactMap { search?.violations[$0] }
+    predictedBlames = findings.map { finding in
+      guard let predicted = sites.predicted(by: finding).map(windows.first(joinedWith:)) else { return nil }
+      let isShown = runs.contains { $0.blame?.id == predicted }
+      return isShown ? predicted : runs.first { $0.splitsGroup(of: finding) }?.blame?.id ?? predicted
+    }
   }
 }
 

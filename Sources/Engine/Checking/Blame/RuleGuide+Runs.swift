@@ -2,6 +2,15 @@ import DesignRules
 import ProgressGraph
 import Results
 
+extension ViolationReport {
+  /// True if the finding is about a group of effects, and this run breaks that group as its rule describes.
+  func splitsGroup(of finding: Diagnostic) -> Bool {
+    guard code == .saga, failure.members.allSatisfy(finding.names.contains), let rule = RuleBook.guide(to: finding.code)
+    else { return false }
+    return rule.anomalies.contains(.saga) && rule.describes(self)
+  }
+}
+
 /// What the `cause` and `blame` of a rule mean for the entries of a report.
 extension RuleGuide {
   /// What a run would need to show a finding; nil for a rule about structure.

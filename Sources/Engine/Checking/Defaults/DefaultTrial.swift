@@ -71,7 +71,7 @@ final class DefaultTrial: Sendable {
       return isDecided ? .stop : self.pace()
     }
     if let found = report.search?.violations.filter(isNew).min(by: { $0.cause < $1.cause }) {
-      return .fails(failure(of: outlastingProducer(found, defaults, in: edited) ?? found))
+      return .fails(failure(of: found))
     }
     if let failure = failedScenario(in: report) { return .fails(failure) }
     if let failure = quietLoss(in: report) { return .fails(failure) }
@@ -109,37 +109,6 @@ final class DefaultTrial: Sendable {
   private func isNew(_ violation: ViolationReport) -> Bool {
     let known = original.search?.violations ?? []
     return !violation.isDeclared && !known.contains { $0.isSameFailure(as: violation) && $0.cause <= violation.cause }
-  }
-
-  /// The same loss after an outage that makes the producer give up, or in which one that never does is killed. A live
-  /// one would repeat a single dropped message.
-  private func outlastingProducer(_ found: ViolationReport, _ defaults: [OpenDefault], in edited: LoadedGraph)
-    -> ViolationReport?
-  {
-    guard let graph = edited.graph, defaults.count == 1,
-      let site = defaults[0].sites.first(where: { $0.channel.map { graph[$0].name } == found.subject }),
-      let limit = site.real.givesUpAfter
-    else { return nil }
-    func crash(_ target: String, at start: SimDuration, restart: SimDuration) -> YamlValue {
-      ["crash": .string(target), "at": .word(start.written), "restart": .word(restart.written)]
-    }
-    let outage = limit.finite.map { $0 * 2 } ?? .seconds(60)
-    var faults = [crash("\(found.subject)/broker", at: .zero, restart: outage)]
-    if limit.finite == nil {
-      faults.append(crash(graph[defaults[0].node].name, at: outage - .seconds(1), restart: .seconds(1)))
-    }
-    var longer = found
-    longer.faults = []
-    for text in faults.map({ $0.text(isJSON: false) }) {
-      guard case .success(let fault) = GraphReader.decodeFault(text, in: graph) else { return nil }
-      longer.faults.append(FaultText(graph: graph).named(fault))
-    }
-    guard let plan = Lab.plan(of: longer, in: edited) else { return nil }
-    let seeded = RunOptions(seed: found.seed ?? options.run.seed, logs: options.run.logs)
-    let run = Lab.run(edited, plan, seeded, isTold: false) { _ in pace() }.scenarios.first
-    guard let run, run.failures.contains(found.failure) else { return nil }
-    longer.steps = run.steps
-    return longer
   }
 
   private func failure(of found: ViolationReport) -> Failure {

@@ -137,7 +137,7 @@ extension ViolationReport {
 extension Mechanism {
   /// As `FailureWay.variant`. Baselines store these words.
   fileprivate func variantName(_ ending: Ending?) -> String {
-    guard let ending else { return self == .usual || self == .race ? "" : rawValue }
+    guard let ending else { return [.usual, .race, .lostSend].contains(self) ? "" : rawValue }
     return ending.isAccepted ? ending.node.map { "ends at \($0)" } ?? "" : "not accepted"
   }
 }

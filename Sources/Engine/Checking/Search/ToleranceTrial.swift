@@ -175,7 +175,7 @@ extension Graph {
   /// True for a name that `of` takes.
   fileprivate func canTolerate(_ name: String) -> Bool {
     node(named: name) != nil || channel(named: name) != nil
-      || handlerIDs.contains { !self[$0].isVisit && title(of: $0) == name }
+      || handlerIDs.contains { !self[$0].isNested && title(of: $0) == name }
       || (rows.map(\.name) + steps.compactMap(\.effect)).contains { self[$0] == name }
   }
 

@@ -136,6 +136,11 @@ extension BrokerMachine {
       position: RecordPosition(channel: channel, partition: lanes[lane].partition, offset: record.offset),
       endsSession: consumerStates[consumer].hasLapsed)
     delivery.follows = following
+    if rows[consumer].hasOwners, deployment.rules > .release6 {
+      delivery.group = group(of: record, in: order(of: lane)).map {
+        ($0 &+ UInt64(lane).fingerprint) ^ channel.fingerprint
+      }
+    }
     delivery.session = consumerStates[consumer].session
     if lanes[lane].filling == nil {
       consumerStates[consumer].busy += 1

@@ -196,7 +196,7 @@ extension BrokerMachine: Fingerprintable {
     case .recover(.redriveSome(let consumer, let messages, let singly)):
       redrive(to: consumer, only: Set(messages), singly: singly, into: &out)
     case .recover(.resume): resumeInvocations(into: &out)
-    case .tick, .poison, .signal, .change, .shutDown, .owner, .recover, .log:
+    case .tick, .poison, .loseResult, .signal, .change, .shutDown, .owner, .recover, .log:
       preconditionFailure("another machine's operation at a broker")
     }
   }

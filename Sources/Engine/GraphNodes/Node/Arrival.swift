@@ -4,12 +4,14 @@ import ProgressGraph
 
 /// A trigger that reached a node, and what the node owes for it.
 struct Arrival: Equatable, Sendable {
-  /// What only stream jobs, externals and durable nodes need.
+  /// What only stream jobs, externals, durable nodes and ordered consumers need.
   struct Details: Equatable {
     let origin: RecordPosition?
     let blackBox: Unit.BlackBox?
     let memory: StartMemory
     var isStored = false
+    var group: UInt64?
+    var isCopy = false
   }
 
   // The fields are ordered to need little padding.
@@ -54,6 +56,10 @@ struct Arrival: Equatable, Sendable {
   var memory: StartMemory { details?.memory ?? .forever }
   /// True for a start that an engine keeps through a crash. Its `identity` is that of its run.
   var isStored: Bool { details?.isStored ?? false }
+  /// As `Delivery.group`.
+  var group: UInt64? { @inline(__always) get { details?.group } }
+  /// True for a delivery of an ordered channel that the instance already had when it came.
+  var isCopy: Bool { details?.isCopy ?? false }
   var isInBatch: Bool { _batch.exists }
 
   /// True for what can be refused: a request, or a trigger of the load. Records and timers have to wait.
@@ -61,6 +67,10 @@ struct Arrival: Equatable, Sendable {
     guard lease == nil, !isInBatch else { return false }
     if case .tick = RootNumber(work.root), work.trigger == work.root { return false }
     return true
+  }
+
+  mutating func join(group: UInt64, isCopy: Bool) {
+    details = Details(origin: origin, blackBox: blackBox, memory: memory, group: group, isCopy: isCopy)
   }
 
   mutating func markAsStored() {
@@ -95,7 +105,7 @@ extension Arrival: Fingerprintable {
     fingerprinter.feed(work)
     fingerprinter.feed(identity)
     fingerprinter.feed(event)
-    let stored: UInt64 = isStored ? 8 : 0
+    let stored: UInt64 = (isStored ? 8 : 0) | (isCopy ? 16 : 0)
     fingerprinter.feed(UInt64(isCompensation ? 1 : 0) | (isInvocation ? 2 : 0) | (memory == .forever ? 0 : 4) | stored)
     if let batch { fingerprinter.feed(batch) }
     fingerprinter.feed(blackBox)

@@ -73,8 +73,8 @@ extension NodeMachine {
 
   /// The requests whose work here holds a lock that ends with the process: that of `serial`, or of a row.
   package var lockHolders: [UInt64] {
-    guard node.serial != nil || !database.locks.isEmpty || hasSharedLocks else { return [] }
-    let isSerial = node.serial != nil && node.lockLease == nil
+    guard node.isSerial || !database.locks.isEmpty || hasSharedLocks else { return [] }
+    let isSerial = node.isSerial && node.lockLease == nil
     return units.handles().filter {
       hasRowLocks($0)
         || isSerial && units[$0].strand == nil && takesLock(units[$0].work.handler)

@@ -40,7 +40,7 @@ extension NodeMachine {
 
   private func resolution(of arrival: Arrival) -> Resolution? {
     if isRecognised(arrival) { return stored(.replaced, of: startKey(of: arrival).value) == nil ? nil : .repeatError }
-    guard let field = node.serial, isInHand(field, of: arrival, besides: nil) else { return nil }
+    guard node.isSerial, isInHand(arrival, besides: nil) else { return nil }
     let open = units.first { !$0.isStrand && competes($0.trigger, with: arrival) }
     // Replacing it would undo finished work, and joining it would start nothing at all.
     if let open, repeatsFinishedWork(open) { return nil }
@@ -48,8 +48,7 @@ extension NodeMachine {
     case .wait: return nil
     case .refuse:
       guard !server.promisedRuns.contains(arrival.identity) else { return nil }
-      let holder = leaseHolder(against: arrival) ?? open.map { units[$0].work }
-      return holder.map { .refuse(openRoot: $0.root) }
+      return (lockOwner(against: arrival) ?? open.map { units[$0].work.root }).map { .refuse(openRoot: $0) }
     case .join:
       // A record or a timer must be kept until the journal has the run that stands for it.
       return open.flatMap { arrival.isRequest || hasBegun($0) ? .join($0) : nil }

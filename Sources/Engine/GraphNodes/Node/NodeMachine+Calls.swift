@@ -12,7 +12,10 @@ extension NodeMachine {
       out.observe(.cacheHit(step, root: units[unit].work.root))
       return completeStep(unit, into: &out)
     }
-    if !isRepeat { units.setAwaited(derivedID(step, unit), at: unit) }
+    // The steps of a task are the node's own, so it recognises their repeats as it does those of the others.
+    if !isRepeat {
+      units.setAwaited(call.isLocal && isIdempotent ? execution(of: step, unit) : derivedID(step, unit), at: unit)
+    }
     if goesThroughEngine(call) {
       return invokeReliably(call, step, unit, isRepeat: isRepeat, into: &out)
     }
@@ -23,7 +26,11 @@ extension NodeMachine {
       out.observe(.callFailed(units[unit].work, step, request: request.id, .refused))
       return failStep(step, unit, .refused, into: &out)
     }
-    out.send(.request(request), to: deployment.machine(of: call.target))
+    if call.isLocal {
+      startTask(request, into: &out)
+    } else {
+      out.send(.request(request), to: deployment.machine(of: call.target))
+    }
     guard call.isAwaited else { return completeStep(unit, into: &out) }
     units[unit].phase = .calling
     guard let timeout = call.timeout.finite, units[unit].attempts.execution == 0 else { return }
@@ -175,6 +182,10 @@ extension NodeMachine {
       if isStream, isReadUncommitted(channel) { return sendUncommitted(message, unit, into: &out) }
       return add(message, of: unit, to: transaction, into: &out)
     }
+    if let timeout = deployment[step].bufferTimeout {
+      buffer(message, for: timeout, into: &out)
+      return completeStep(unit, into: &out)
+    }
     send(message, into: &out)
     if isStream && node.guarantee == .none || deployment[step].isUnconfirmed { return completeStep(unit, into: &out) }
     units[unit].phase = .storing
@@ -248,6 +259,7 @@ extension NodeMachine {
 
   func takeConfirmation(of message: UInt64, into out: inout LabOutbox) {
     let storing = serials(awaiting: message) { $0 == .storing || $0 == .replying }
+    if !sendBuffer.isEmpty { removeFromBuffer(message, into: &out) }
     if storing.isEmpty { relayed(message, into: &out) }
     if storing.isEmpty, isStream { takeConfirmation(ofUncommitted: message, into: &out) }
     for storing in storing {

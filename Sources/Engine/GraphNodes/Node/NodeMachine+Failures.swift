@@ -18,6 +18,18 @@ extension NodeMachine {
     giveUp(step, unit, reason, into: &out)
   }
 
+  /// True if a fault takes the result of a step that has just acted. Its outcome is then unknown, as that of a call.
+  @inline(__always)
+  func losesResult(of step: StepID, _ unit: UnitHandle, into out: inout LabOutbox) -> Bool {
+    guard let position = database.lostResults.firstIndex(of: step) else { return false }
+    var others = database.lostResults
+    others.remove(at: position)
+    commit(.lostResults(others), into: &out)
+    out.observe(.control(units[unit].work, step, .resultLost))
+    units[unit].attempts.isOutcomeUnknown = true
+    return true
+  }
+
   /// Handles the last error of a step: its `on_error` catches it, or whatever is around the step fails.
   func giveUp(_ step: StepID, _ unit: UnitHandle, _ reason: FailureReason, into out: inout LabOutbox) {
     guard deployment[step].catchesErrors else { return failUnit(unit, step, reason, into: &out) }

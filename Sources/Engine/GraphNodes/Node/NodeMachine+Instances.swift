@@ -17,7 +17,7 @@ extension NodeMachine {
 
   public static func routing(of message: NodeMessage) -> Routing {
     switch message {
-    case .deliver(let delivery): delivery.follows == nil ? .balanced : .pinned
+    case .deliver(let delivery): delivery.follows != nil ? .pinned : delivery.group != nil ? .ordered : .balanced
     case .request, .signal, .instant(.overdue), .instant(.offer), .instant(.disconnect): .balanced
     case .reply, .acknowledged, .instant(.probe): .toOwner
     case .put, .stored, .subscribe, .subscribed, .acknowledge, .processed, .leaseOver, .gaveUp, .log, .instant: .direct
@@ -35,7 +35,7 @@ extension NodeMachine {
       return closedChannels.contains(channel) ? Self.lastResort : load
     case .deliver(let delivery):
       let isOwner = delivery.follows.map { holds(Unit.Lease(channel: delivery.message.channel, number: $0)) } ?? false
-      return isOwner ? .owner : affinity(to: delivery.message.root) ?? load
+      return isOwner || ownsGroup(of: delivery) ? .owner : affinity(to: delivery.message.root) ?? load
     case .request(let request):
       let isKnown =
         request.isReliable && isPartOfEngine
@@ -90,7 +90,9 @@ extension NodeMachine {
 
   /// True if the instance has no work in progress. Waiting durable workflows do not count: the journal resumes them.
   public var isIdle: Bool {
-    guard inbox.isEmpty, uncommitted.isEmpty, stragglers.isEmpty, uncommittedRecords == 0 else { return false }
+    guard inbox.isEmpty, uncommitted.isEmpty, stragglers.isEmpty, sendBuffer.isEmpty, uncommittedRecords == 0 else {
+      return false
+    }
     guard node.work == .durable else { return units.isEmpty }
     return !units.contains { ![.waiting, .suspended, .lost, .unclaimed, .joining].contains($0.phase) }
   }
@@ -105,9 +107,10 @@ extension NodeMachine {
       let waiting = wait.isFromOutside ? units.first(ofRun: run) { ($0.path.last ?? 0) == strand } : nil
       return wait.limitIsTimeout && waiting.flatMap(timelyAnswer(to:)) == nil ? .deadline : .delay
     case .deadline: return owner(of: timer).map { units[$0].phase } == .backingOff ? .delay : .deadline
+    case .flush(let message): return sendBuffer[message]?.repeats == 0 ? .delay : .deadline
     case .attempt, .reviewLocks: return .delay
     case .timeout, .resend, .runtime, .memory, .relay, .transactionTimeout, .maxWait, .lockLease, .rowAge, .within,
-      .recordAge, .idleInput:
+      .recordAge, .idleInput, .sendTimeout:
       return .deadline
     case .tick, .checkpoint, .restartJob, .subscription, .commit, .commitOutput, .outputCommitted, .catchUp, .refill,
       .breaker, .log:
@@ -126,6 +129,9 @@ extension NodeMachine {
     if case .relay = timer { return relayRepeats > Pacing.attemptsBeforePolling ? .polling : .fixed }
     if case .resend(let serial) = timer, let unit = units.handle(of: serial) {
       return units[unit].attempts.repeats > Pacing.attemptsBeforePolling ? .polling : .fixed
+    }
+    if case .flush(let message) = timer {
+      return sendBuffer[message]?.repeats ?? 0 > Pacing.attemptsBeforePolling ? .polling : .fixed
     }
     if case .attempt = timer { return .processing }
     guard let unit = owner(of: timer) else { return .fixed }

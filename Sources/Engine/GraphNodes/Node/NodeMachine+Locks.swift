@@ -11,6 +11,8 @@ public struct StoredLock: Equatable, Sendable, Fingerprintable {
   let instance: Int
   /// The work that holds this lock under a lease; nil for a lock that is released when its instance crashes.
   let leasedTo: WorkUnit?
+  /// The request that holds the lock of `serial`. Not fed, since `holder` tells it.
+  var root: UInt64 = 0
   var mode = LockMode.exclusive
 
   public func feed(into fingerprinter: inout Fingerprinter) {
@@ -32,11 +34,13 @@ extension NodeMachine {
   // MARK: The lock of `serial`
 
   /// True if `serial` needs a database lock, because routing by key lets a second instance run while one is paused.
-  var storesLock: Bool { node.serial != nil && (node.lockLease != nil || deployment.hasRows && machineCount > 1) }
+  var storesLock: Bool {
+    node.isSerial && (node.lockLease != nil || (node.hasOneLock || deployment.hasRows) && machineCount > 1)
+  }
 
   /// False for a handler that `serial` does not apply to.
   func takesLock(_ handler: HandlerID) -> Bool {
-    !deployment.waits.completesOwnWait(handler) && !deployment.rows.handlers[handler.index].leavesLockToVisits
+    !deployment.waits.completesOwnWait(handler) && !deployment.rows.handlers[handler.index].skipsLock
   }
 
   func isLockedOut(_ arrival: Arrival) -> Bool {
@@ -50,7 +54,8 @@ extension NodeMachine {
     guard takesLock(work.handler), !database.locks.contains(where: { $0.holder == holder })
     else { return }
     let lock = StoredLock(
-      key: serialKey(of: work), holder: holder, instance: instance, leasedTo: node.lockLease == nil ? nil : work)
+      key: serialKey(of: work), holder: holder, instance: instance, leasedTo: node.lockLease == nil ? nil : work,
+      root: work.root)
     commit(.locks(database.locks + [lock]), into: &out)
     guard node.lockLease != nil else { return }
     out.observe(.lock(work, .taken))
@@ -67,11 +72,14 @@ extension NodeMachine {
     admitWaiting(into: &out)
   }
 
-  func leaseHolder(against arrival: Arrival) -> WorkUnit? {
-    database.locks.first { $0.key == serialKey(of: arrival.work) }?.leasedTo
+  /// The request whose stored lock refuses this work. Without a lease, a lock by a field is the affair of one instance.
+  func lockOwner(against arrival: Arrival) -> UInt64? {
+    database.locks.first { $0.key == serialKey(of: arrival.work) && ($0.leasedTo != nil || node.hasOneLock) }?.root
   }
 
-  func serialKey(of work: WorkUnit) -> UInt64 { deployment.value(of: node.serial, for: work.lineage).packed }
+  func serialKey(of work: WorkUnit) -> UInt64 {
+    node.hasOneLock ? 0 : deployment.value(of: node.serial, for: work.lineage).packed
+  }
 
   private func timeLease(of lock: StoredLock, into out: inout LabOutbox) {
     guard lock.leasedTo != nil, let lease = node.lockLease?.finite else { return }

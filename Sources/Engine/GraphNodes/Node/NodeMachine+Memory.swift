@@ -66,7 +66,7 @@ extension NodeWrite {
     case .applied(let key): [key]
     case .transaction(let keys, _, _), .checkpoint(let keys, _, _, _): keys.map { DedupKey($0) }
     case .expired, .versioned, .prepared, .resolved, .relayed, .poisons, .reached, .decided, .forgotten, .tickDue,
-      .tickDone, .fixed, .locks, .changedSteps, .rows:
+      .tickDone, .fixed, .locks, .changedSteps, .lostResults, .rows:
       []
     }
   }

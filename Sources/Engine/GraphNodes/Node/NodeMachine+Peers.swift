@@ -40,7 +40,7 @@ extension NodeMachine {
 
   /// True for a request that any instance of the node can serve, because it is not routed by key.
   func isMovable(_ arrival: Arrival) -> Bool {
-    machineCount > 1 && arrival.isRequest && node.serial == nil && affinity(to: arrival.work.root) == nil
+    machineCount > 1 && arrival.isRequest && !node.isSerial && affinity(to: arrival.work.root) == nil
   }
 
   func tellPeers(_ content: PeerNotice.Content, into out: inout LabOutbox) {

@@ -64,7 +64,7 @@ extension NodeMachine {
   private func isFull(for delivery: Delivery, at handler: HandlerID) -> Bool {
     let channel = delivery.message.channel
     guard machineCount > 1 || delivery.attempt > 1, !hasRoom, graph[channel].counts != .calls,
-      delivery.follows == nil
+      delivery.follows == nil, !ownsGroup(of: delivery)
     else { return false }
     let reader = deployment.reader(handler, of: channel)
     return (machineCount > 1 || reader.pulls) && (reader.polls || inbox.count >= reader.prefetch)
@@ -77,10 +77,12 @@ extension NodeMachine {
       items: message.items)
     // A stream job that upserts uses the sender's message id, so a message stored twice still writes only one row.
     let identity = isStream && journal != nil ? message.sentID : message.id
-    return Arrival(
+    var arrival = Arrival(
       work: work, identity: identity, event: message.event, isCompensation: message.isCompensation,
       attempt: delivery.attempt, lease: Unit.Lease(channel: message.channel, number: delivery.lease),
       origin: isStream ? delivery.position : nil, replyTo: message.replyTo, memory: startMemory(hasKey: false))
+    if let group = delivery.group { arrival.join(group: group, isCopy: arrival.lease.map(holds) == true) }
+    return arrival
   }
 
   /// True if a delivered record must wait because its channel's trigger has reached its own `concurrency` limit.

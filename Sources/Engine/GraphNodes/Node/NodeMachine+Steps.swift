@@ -215,6 +215,7 @@ extension NodeMachine {
     if storage(at: step) == .journal { return writeJournalRow(effect, key: key, step, unit, into: &out) }
     if deployment.hasRows, !passesGuards(of: step, unit, into: &out) { return }
     apply(effect, key: key, step, unit, outside: outside, into: &out)
+    if losesResult(of: step, unit, into: &out) { return failStep(step, unit, .timedOut, into: &out) }
     completeStep(unit, into: &out)
   }
 

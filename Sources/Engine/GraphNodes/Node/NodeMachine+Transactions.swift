@@ -86,10 +86,13 @@ extension NodeMachine {
     for observation in told {
       if case .effect(let effect) = observation { announce(effect, unit, into: &out) } else { out.observe(observation) }
     }
-    if buffer.answersAtCommit, let top = top(of: unit) { answer(top, nil, into: &out) }
+    let isLost = step.map { losesResult(of: $0, unit, into: &out) } ?? false
+    if buffer.answersAtCommit, !isLost, let top = top(of: unit) { answer(top, nil, into: &out) }
     // A relay that is under way goes on by itself, and sending its message again might store it twice.
     if database.outbox.count == buffer.messages.count { relayOutbox(into: &out) }
-    completeStep(unit, into: &out)
+    guard isLost, let step else { return completeStep(unit, into: &out) }
+    units[unit].position = self[programOf: unit].begin(of: step, before: units[unit].position)
+    failStep(step, unit, .timedOut, into: &out)
   }
 
   /// Commit or rollback: its row locks end, and what it has not committed is gone.

@@ -36,9 +36,7 @@ extension NodeMachine {
   }
 
   func take(_ request: Request, from sender: MachineID, into out: inout LabOutbox) {
-    let work = WorkUnit(
-      node: id, handler: request.handler, root: request.root, path: request.path, trigger: request.id,
-      strand: request.strand, items: request.items)
+    let work = WorkUnit(of: request, at: id)
     let waiter = request.isAwaited ? Unit.Waiter(request: request.id, retry: request.retry, machine: sender) : nil
     let blackBox = deployment.impliedEffect(of: request.handler).map {
       Unit.BlackBox(effect: $0, step: request.step, key: request.key, countedKey: request.countedKey)
@@ -136,16 +134,17 @@ extension NodeMachine {
   func isBlocked(_ arrival: Arrival, besides ending: UInt32? = nil) -> Bool {
     if ending == nil, isPrefetched(arrival) { return true }
     if isStream, deployment[id].isJobWithRows, awaitsOtherRecord(arrival) { return true }
-    return if let field = node.serial { isInHand(field, of: arrival, besides: ending) } else { false }
+    if arrival.group != nil, overlapsCopy(arrival, besides: ending) { return true }
+    return node.isSerial && isInHand(arrival, besides: ending)
   }
 
-  func isInHand(_ field: NameID, of arrival: Arrival, besides ending: UInt32?) -> Bool {
+  func isInHand(_ arrival: Arrival, besides ending: UInt32?) -> Bool {
     guard takesLock(arrival.work.handler) else { return false }
     if storesLock { return isLockedOut(arrival) }
-    let value = deployment.value(of: field, for: arrival.work.lineage)
+    let key = serialKey(of: arrival.work)
     return units.contains { unit in
       // A trigger of a durable run in hand starts nothing: it is attached.
-      unit.serial != ending && deployment.value(of: field, for: unit.work.lineage) == value
+      unit.serial != ending && serialKey(of: unit.work) == key
         && takesLock(unit.work.handler) && unit.strand == nil
         && (node.work != .durable || unit.identity != arrival.identity)
     }
@@ -295,8 +294,8 @@ extension NodeMachine {
   }
 
   private var isOneAtATime: Bool {
-    guard let field = node.serial, node.work != .durable, !hasWindows else { return false }
-    return deployment.isShared[field.index] && node.handlers.allSatisfy(takesLock)
+    guard node.isSerial, node.work != .durable, !hasWindows else { return false }
+    return node.serial.map { deployment.isShared[$0.index] } ?? true && node.handlers.allSatisfy(takesLock)
   }
 
   /// The platform stops a unit that has run too long: a crash of this unit alone.

@@ -55,6 +55,8 @@ public final class NodeMachine: Cloneable, Equatable, @unchecked Sendable {
   @Boxed var signals: SignalBox
   /// Processed, and acknowledged with the next `commit` of their reader.
   var uncommitted: [Unit.Lease] = []
+  /// By message id. Its order decides nothing.
+  var sendBuffer: [UInt64: BufferedSend] = [:]
   /// Channels that have disconnected this instance (`on_timeout: stop`).
   var closedChannels: [ChannelID] = []
   /// For its `rate`.
@@ -101,6 +103,7 @@ public final class NodeMachine: Cloneable, Equatable, @unchecked Sendable {
     _signals = other._signals
     uncommitted = other.uncommitted
     closedChannels = other.closedChannels
+    sendBuffer = other.sendBuffer
     bucket = other.bucket
     peersWithLine = other.peersWithLine
     guards = other.guards
@@ -119,7 +122,7 @@ public final class NodeMachine: Cloneable, Equatable, @unchecked Sendable {
       && left._signals == right._signals && left.uncommitted == right.uncommitted
       && left.closedChannels == right.closedChannels && left.bucket == right.bucket && left.guards == right.guards
       && left.peersWithLine == right.peersWithLine && left.stragglers == right.stragglers
-      && left._server == right._server && left._memory == right._memory
+      && left._server == right._server && left._memory == right._memory && left.sendBuffer == right.sendBuffer
   }
 
   // Lent, not copied: a graph is large.
@@ -185,7 +188,8 @@ extension NodeMachine: Fingerprintable {
       MissedOperation(write: .node(.tickDue(firing)), observation: .due(firing))
     case .tick(let firing): MissedOperation(write: nil, observation: .missed(firing))
     case .recover(.begin): MissedOperation(write: nil, observation: .recovery(.began))
-    case .trigger, .poison, .storeTwice, .startLate, .signal, .owner, .change, .shutDown, .recover, .log: nil
+    case .trigger, .poison, .loseResult, .storeTwice, .startLate, .signal, .owner, .change, .shutDown, .recover, .log:
+      nil
     }
   }
 
@@ -217,6 +221,7 @@ extension NodeMachine: Fingerprintable {
     if !stragglers.isEmpty { fingerprinter.feed(stragglers) }
     if _server != EngineServer.empty { fingerprinter.feed(server) }
     if _memory != RowTable.empty { fingerprinter.feed(memory) }
+    if !sendBuffer.isEmpty { fingerprinter.feed(bufferedSends.reduce(0) { $0 &+ $1.fingerprint } as UInt64) }
     if job.clock != JobClock() { fingerprinter.feed(job.clock) }
   }
 }
@@ -328,6 +333,8 @@ extension NodeMachine {
     case .reviewLocks: reviewLocks(into: &out)
     case .rowAge(let key): expireMemoryRow(key, into: &out)
     case .idleInput: stopWaitingForOlderRecord(into: &out)
+    case .flush(let message): flush(message, into: &out)
+    case .sendTimeout(let message): removeFromBuffer(message, into: &out)
     case .recordAge: misrouted()
     case .catchUp(let afterCrash):
       if afterCrash { relayOutbox(into: &out) } else { announceAvailability(into: &out) }
@@ -352,6 +359,7 @@ extension NodeMachine {
     case .poison(let step, let nth):
       database.poisons.append(Poison(step: step, nth: nth))
       out.commit(.poisons(database.poisons))
+    case .loseResult(let step): commit(.lostResults(database.lostResults + [step]), into: &out)
     case .storeTwice, .startLate: preconditionFailure("\(node.name) is no broker")
     case .log: misrouted()
     case .signal(let signal): accept(signal, from: .outside, into: &out)

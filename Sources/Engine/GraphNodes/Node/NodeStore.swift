@@ -16,6 +16,8 @@ public struct NodeStore: Equatable, Sendable {
   /// How many messages at the end of the outbox wait for a stream job to commit their transaction.
   public var uncommittedOutput = 0
   public var poisons: [Poison] = []
+  /// The steps that report a timeout when they next act.
+  public var lostResults: [StepID] = []
   /// True once an operator has fixed the code, so that no attempt fails at random.
   public var isFixed = false
   /// Oldest first.
@@ -66,6 +68,7 @@ public enum NodeWrite: Equatable, Sendable {
   case resolved(isCommitted: Bool)
   case relayed(message: UInt64)
   case poisons([Poison])
+  case lostResults([StepID])
   case fixed
   case locks([StoredLock])
   case changedSteps([StepID])
@@ -110,6 +113,7 @@ extension NodeStore {
       for poison in poisons.indices { poisons[poison].isOver = true }
     case .locks(let locks): self.locks = locks
     case .rows(let write): rows.absorb(write)
+    case .lostResults(let steps): lostResults = steps
     case .changedSteps(let steps): changedSteps = steps
     case .reached(let work, let checkpoint):
       progress.set(checkpoint, of: work)
@@ -140,6 +144,7 @@ extension NodeStore: Fingerprintable {
     if !locks.isEmpty { fingerprinter.feed(locks) }
     if !rows.isEmpty { fingerprinter.feed(rows) }
     if !changedSteps.isEmpty { fingerprinter.feed(changedSteps) }
+    for step in lostResults { fingerprinter.feed(~step.fingerprint) }
     if isFixed { fingerprinter.feed(isFixed) }
   }
 }
@@ -174,6 +179,7 @@ extension NodeWrite: Fingerprintable {
     case .locks(let locks): fingerprinter.feed(locks.reduce(16) { $0 &+ $1.fingerprint })
     case .rows(let write): fingerprinter.feed(numbers: 18, then: write)
     case .changedSteps(let steps): fingerprinter.feed(steps.reduce(17) { $0 &+ $1.fingerprint })
+    case .lostResults(let steps): fingerprinter.feed(steps.reduce(20) { $0 &+ $1.fingerprint })
     case .fixed: fingerprinter.feed(19 as UInt64)
     case .relayed(let message):
       fingerprinter.feed(4 as UInt64)

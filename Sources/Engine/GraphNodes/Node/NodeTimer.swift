@@ -24,6 +24,10 @@ public enum NodeTimer: Hashable, Sendable {
   case memory(DedupKey)
   /// Fires to resend the oldest message in the node's transactional outbox, which the broker has not confirmed.
   case relay
+  /// Fires to send a message of the producer's buffer, for the first time or again.
+  case flush(message: UInt64)
+  /// Fires when the producer gives up on a message in its buffer.
+  case sendTimeout(message: UInt64)
   /// A stream job's checkpoint is due.
   case checkpoint
   /// A stream job restarts.
@@ -89,6 +93,8 @@ extension NodeTimer: Fingerprintable {
     case .rowAge(let key): fingerprinter.feed(44 << 32 ^ key)
     case .recordAge(let number, let row): fingerprinter.feed(numbers: 46, then: number << 8 | UInt64(row))
     case .idleInput: fingerprinter.feed(47 << 32 as UInt64)
+    case .flush(let message): fingerprinter.feed(48 << 32 ^ message)
+    case .sendTimeout(let message): fingerprinter.feed(49 << 32 ^ message)
     case .relay: fingerprinter.feed(5 << 32 as UInt64)
     case .log: fingerprinter.feed(6 << 32 as UInt64)
     case .checkpoint: fingerprinter.feed(7 << 32 as UInt64)

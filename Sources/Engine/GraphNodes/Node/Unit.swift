@@ -202,7 +202,8 @@ struct Unit: Equatable, Sendable {
     var reads: [RowVersion] = []
     /// The rows that its scan has still to visit, the next one last.
     var selected: [SelectedRow] = []
-    var isVisit = false
+    /// True for the visit of a scan, and for a background task.
+    var takesNoSlot = false
     /// The text of its first `reply`, if a caller branches on it.
     var answer: NameID?
     /// At a wait `from: outside`: a position in `Graph.responses`.
@@ -265,9 +266,9 @@ struct Unit: Equatable, Sendable {
     @inline(__always) _modify { yield &rare.selected }
   }
 
-  var isVisit: Bool {
-    @inline(__always) get { rare.isVisit }
-    set { rare.isVisit = newValue }
+  var takesNoSlot: Bool {
+    @inline(__always) get { rare.takesNoSlot }
+    set { rare.takesNoSlot = newValue }
   }
 
   var answer: NameID? {
@@ -321,13 +322,13 @@ struct Unit: Equatable, Sendable {
 
 extension Unit: Fingerprintable {
   /// Left out: `attempt`, which is only told to observers; `memory`, which has admitted it; `journal`, which the log
-  /// has; `isVisit`, which its handler tells.
+  /// has; `takesNoSlot`, which its handler tells.
   func feed(into fingerprinter: inout Fingerprinter) {
     fingerprinter.feed(UInt64(serial))
     fingerprinter.feed(trigger.work)
     fingerprinter.feed(identity)
     fingerprinter.feed(trigger.event)
-    let stored: UInt64 = trigger.isStored ? 32768 : 0
+    let stored: UInt64 = (trigger.isStored ? 32768 : 0) | (trigger.isCopy ? 65536 : 0)
     fingerprinter.feed(
       phase.code | (trigger.isCompensation ? 256 : 0) | (compensation.isRunning ? 512 : 0)
         | (hasReplied ? 1024 : 0) | (attempts.isOutcomeUnknown ? 2048 : 0) | (trigger.isInvocation ? 4096 : 0)

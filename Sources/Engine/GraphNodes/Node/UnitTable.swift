@@ -82,7 +82,7 @@ struct UnitTable: ~Copyable {
   }
 
   mutating func remove(_ unit: UnitHandle) {
-    if self[unit].isStrand { strandCount -= 1 } else if !self[unit].isVisit { slotCount -= 1 }
+    if self[unit].isStrand { strandCount -= 1 } else if !self[unit].takesNoSlot { slotCount -= 1 }
     count -= 1
     // After a burst, copies should not pay for its rows. Only an empty table can shrink: handles name slots.
     if isEmpty, mask >= 63 {
@@ -152,7 +152,7 @@ struct UnitTable: ~Copyable {
   var isConsistent: Bool {
     let units = handles()
     guard units.count == count, handles(where: \.isStrand).count == strandCount,
-      handles(where: { !$0.isStrand && !$0.isVisit }).count == slotCount,
+      handles(where: { !$0.isStrand && !$0.takesNoSlot }).count == slotCount,
       zip(units, units.dropFirst()).allSatisfy({ self[$0].serial < self[$1].serial })
     else { return false }
     return Index.allCases.allSatisfy { index in
@@ -214,7 +214,7 @@ extension UnitTable {
   private mutating func enter(_ slot: Int) -> UnitHandle {
     if slot > 2 * mask { doubleBuckets() }
     count += 1
-    if rows[slot].unit.isStrand { strandCount += 1 } else if !rows[slot].unit.isVisit { slotCount += 1 }
+    if rows[slot].unit.isStrand { strandCount += 1 } else if !rows[slot].unit.takesNoSlot { slotCount += 1 }
     link(slot, .all)
     linkByKeys(slot)
     return handle(at: slot)

@@ -48,7 +48,7 @@ extension NodeMachine {
     units[unit].selected.removeLast()
     units.setAwaited(request, at: unit)
     var visit = Unit(serial: takeSerial(), trigger: arrival)
-    (visit.isVisit, visit.reads) = (true, [row.version])
+    (visit.takesNoSlot, visit.reads) = (true, [row.version])
     start(units.insert(visit), into: &out)
   }
 
@@ -66,7 +66,7 @@ extension NodeMachine {
 
   /// A visit may have been kept waiting by the lock of `serial`.
   func resumeLockedScans(into out: inout LabOutbox) {
-    guard node.serial != nil, deployment[id].repairsWork else { return }
+    guard node.isSerial, deployment[id].repairsWork else { return }
     for unit in units.handles(where: { $0.phase == .scanning && $0.attempts.awaited == 0 }) {
       endPhaseNext(unit, into: &out)
     }

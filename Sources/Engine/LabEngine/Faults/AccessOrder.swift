@@ -212,7 +212,7 @@ package struct AccessOrder: Sendable {
       return events[position].isNews
     }
     guard doors[door.index], let node = deployment.node(at: door) else { return doors[door.index] }
-    return deployment.graph[node].serial != nil || arrivals[door.index] > deployment.places(of: node) ?? .max
+    return deployment.graph[node].isSerial || arrivals[door.index] > deployment.places(of: node) ?? .max
   }
 
   // MARK: Reading

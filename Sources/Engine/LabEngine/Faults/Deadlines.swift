@@ -126,7 +126,7 @@ package struct Deadlines: Sendable {
       let innerStart = inner == step ? nil : positions[Key(unit, inner)].map { attempts[$0].last }
       begin(attempt: retry?.number ?? 1, of: key, at: innerStart ?? retry?.start ?? now)
       fail(key, at: now)
-    case .branched, .caught, .interrupted, .restarted: break
+    case .branched, .caught, .interrupted, .restarted, .resultLost: break
     }
   }
 

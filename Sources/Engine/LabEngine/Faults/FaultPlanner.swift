@@ -56,6 +56,10 @@ package struct FaultPlanner {
     case .poison(let step):
       let machine = deployment.machine(of: deployment.graph[deployment.graph[step].handler].node)
       return PlannedFault(.at(.start), [.init(.act(.invoke(machine, .poison(step, nth: fault.nth))))])
+    case .lostResult(let step):
+      let machine = deployment.machine(of: graph[graph[step].handler].node)
+      let beginning = ObservationPattern(.before(.step(step)), at: nil)
+      return PlannedFault(.observed(beginning, nth: fault.nth), [.init(.act(.invoke(machine, .loseResult(step))))])
     case .partition(let left, let right, let isOneWay, let length):
       return plan(fault, cuts(from: left, to: right) + (isOneWay ? [] : cuts(from: right, to: left)), for: length)
     case .message(.duplicate, .channel(let channel)):

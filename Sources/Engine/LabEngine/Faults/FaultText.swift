@@ -45,7 +45,7 @@ public struct FaultText: Sendable {
       case .slow(_, let amount, let length), .skew(_, let amount, let length):
         [point, entry("by", amount.exact), entry("for", length.exact)]
       case .message(.delay(let delay), _): [entry("by", delay.exact)]
-      case .message, .poison: []
+      case .message, .poison, .lostResult: []
       case .deploy(_, let grace, let changes):
         [point, entry("grace", grace.exact), entry("changes", changes.map(stepName))]
       case .hold(_, _, _, let length?): [fault.point == .at(.start) ? nil : point, entry("for", length.exact)]
@@ -74,7 +74,7 @@ public struct FaultText: Sendable {
     switch kind {
     case .crash(let target, _, _), .pause(let target, _), .hold(let target, _, _, _): [name(target)]
     case .down(let node, _), .slow(let node, _, _), .skew(let node, _, _), .deploy(let node, _, _): [graph[node].name]
-    case .poison(let step): [path(of: step)]
+    case .poison(let step), .lostResult(let step): [path(of: step)]
     case .partition(let left, let right, let isOneWay, _):
       isOneWay ? [name(.link(from: left, to: right))] : [end(left), end(right)]
     case .message(_, let link): [name(link)]
@@ -104,7 +104,7 @@ public struct FaultText: Sendable {
       case .down(let node, _), .slow(let node, _, _), .skew(let node, _, _): [graph[node].name]
       case .deploy(let node, _, let changes): [graph[node].name] + (changes.map { [stepName($0)] } ?? [])
       case .hold(let target, let until, _, _): [name(target), name(until, from: target)]
-      case .poison(let step): [path(of: step)]
+      case .poison(let step), .lostResult(let step): [path(of: step)]
       case .partition(let left, let right, _, _), .message(_, .link(let left, let right)):
         [end(left), name(left), end(right), name(right)]
       case .message(_, .channel(let channel)), .redrive(let channel): [graph[channel].name]

@@ -33,6 +33,7 @@ package enum ActionCode {
     case .invoke(let machine, .tick(let firing)):
       "tick \(machine.raw) \(firing.handler.raw) \(firing.root) \(firing.isDurable ? "every" : "cron")"
     case .invoke(let machine, .poison(let step, let nth)): "poison \(machine.raw) \(step.raw) \(nth)"
+    case .invoke(let machine, .loseResult(let step)): "lose \(machine.raw) \(step.raw)"
     case .invoke(let machine, .log): "ask \(machine.raw)"
     case .invoke(let machine, .change(let step)): "change \(machine.raw) \(step.raw)"
     case .invoke(let machine, .storeTwice(let nth)): "twice \(machine.raw) \(nth)"
@@ -100,7 +101,7 @@ package enum ActionCode {
     case "accept": return reader.machine(of: 1).map { .accept($0) }
     case "sever": return reader.link().map { .sever(from: $0, to: $1) }
     case "heal": return reader.link().map { .heal(from: $0, to: $1) }
-    case "trigger", "tick", "poison", "twice", "shutdown", "late", "signal", "hold", "claim", "change":
+    case "trigger", "tick", "poison", "twice", "shutdown", "late", "signal", "hold", "claim", "change", "lose":
       return reader.operation(verb)
     case "recover", "fix", "redrive", "redrive-singly", "unsuspend", "rerun": return reader.recovery(verb)
     default: return nil
@@ -216,9 +217,9 @@ package enum ActionCode {
         guard let step = UInt16(words[1]), let nth = Int(words[2]), nth > 0, node.shared.has(StepID(raw: step))
         else { return nil }
         return .invoke(machine, .poison(StepID(raw: step), nth: nth))
-      case .node(let node) where verb == "change" && words.count == 2:
+      case .node(let node) where (verb == "change" || verb == "lose") && words.count == 2:
         guard let step = UInt16(words[1]), node.shared.has(StepID(raw: step)) else { return nil }
-        return .invoke(machine, .change(StepID(raw: step)))
+        return .invoke(machine, verb == "lose" ? .loseResult(StepID(raw: step)) : .change(StepID(raw: step)))
       case .node where (verb == "hold" || verb == "claim") && words.count == 1:
         return .invoke(machine, .owner(isAway: verb == "hold"))
       case .node where verb == "shutdown" && words.count == 1: return .invoke(machine, .shutDown)

@@ -1,5 +1,6 @@
-import Primitives
-import ProgressGraph
+package import GraphNodes
+package import Primitives
+package import ProgressGraph
 
 extension Graph {
   package func label(ofRoot root: UInt64) -> String { label(ofKey: KeyValue(field: nil, root: root).packed) }
@@ -27,5 +28,12 @@ extension Graph {
       let node = handler.index < handlers.count ? self[self[handler].node].name : "timer"
       return (word.map { "\($0)-" } ?? "") + "\(node)-\(number)"
     }
+  }
+}
+
+extension Deployment {
+  /// What the lock of a node's `serial` is on: a value such as `order-1`, or the node itself.
+  package func label(ofLockIn node: NodeID, for lineage: Lineage) -> String {
+    graph[node].hasOneLock ? graph[node].name : graph.label(ofKey: value(of: graph[node].serial, for: lineage).packed)
   }
 }

@@ -174,7 +174,7 @@ extension ControlEvent {
     case .branched(let position): (position ?? -1) << 2
     case .blockFailed(let step, let reason): (step.index << 8 | Int(reason.rawValue)) << 2 | 1
     case .caught(let reason): Int(reason.rawValue) << 2 | 2
-    case .deadlinePassed, .interrupted, .restarted: nil
+    case .deadlinePassed, .interrupted, .restarted, .resultLost: nil
     }
   }
 }

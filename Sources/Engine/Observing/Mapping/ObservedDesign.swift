@@ -48,6 +48,8 @@ package final class ObservedDesign {
   let stepsOfNode: [[StepID]]
   let channelsOfNode: [[ChannelID]]
   let requestHandlers: [[HandlerID]]
+  /// Indexed by handler: its steps and those of its background tasks, whose spans stand below its own.
+  let stepsOfAttempt: [[StepID]]
   /// The positions of the `all_or_none` groups that no single handler does.
   let spreadGroups: [Int]
   /// Indexed by `exclusive` group.
@@ -78,8 +80,11 @@ package final class ObservedDesign {
     stepsOfNode = graph.nodes.map { [index] in $0.handlers.flatMap(index.steps) }
     channelsOfNode = graph.nodes.map { $0.handlers.flatMap { graph[$0].channels } }
     requestHandlers = graph.nodes.map {
-      $0.handlers.filter { graph[$0].triggers.contains(.rpc) || graph.startsTraces($0) }
+      $0.handlers.filter {
+        !graph[$0].isBackgroundTask && (graph[$0].triggers.contains(.rpc) || graph.startsTraces($0))
+      }
     }
+    stepsOfAttempt = graph.handlerIDs.map(index.stepsWithTasks(of:))
     onlyEffects = graph.handlerIDs.map { [index] handler in
       let effects = index.steps(of: handler).filter { graph[$0].verb.ownEffect != nil && !graph.usesMemory($0) }
       return effects.count == 1 ? effects[0] : nil
@@ -165,6 +170,7 @@ package final class ObservedDesign {
   private func isOrdered(_ step: StepID) -> Bool {
     // A relay sends the messages of a transaction at any later time.
     let isRelayed = graph[step].verb.output != nil && (isTransactional(step) || graph[self[step].node].kind == .stream)
+    guard !graph[graph[step].handler].isBackgroundTask else { return false }
     return index[step].role == .forward && graph[step].isRecorded && !isRelayed && !graph.isLeftBehind(step)
   }
 
@@ -181,7 +187,9 @@ package final class ObservedDesign {
     let protections = Protections(index)
     for id in graph.stepIDs {
       let (step, node) = (graph[id], graph[graph[id].handler].node)
-      var own = StepTraits(node: node, executions: graph.mostExecutions(of: id), passes: passes(of: id))
+      let nesting = withTaskStarts(id)
+      let executions = nesting.reduce(1) { min($0 * graph.mostExecutions(of: $1), 1_000_000) }
+      var own = StepTraits(node: node, executions: executions, passes: passes(of: nesting))
       if let name = effectName(of: id, in: node) {
         own.effect = firstSteps[name] ?? id
         firstSteps[name] = own.effect
@@ -189,7 +197,10 @@ package final class ObservedDesign {
       if case .node(let peer)? = graph.edge(of: step, routes)?.to, peer != node || step.verb.callee != nil {
         own.peer = peer
       }
-      own.isMandatory = isUnconditional(id) && !mayHaveEnded.contains(step.handler)
+      // A task has no span that shows its start or its end.
+      own.isMandatory =
+        isUnconditional(id) && !mayHaveEnded.contains(step.handler) && !step.verb.startsTask
+        && !graph[step.handler].isBackgroundTask
       if step.verb.endsHandler, graph.block(catchingFail: id) == nil { mayHaveEnded.insert(step.handler) }
       own.isProtected = isProtected(id, in: graph[node], protections)
       own.reliesOnInbox =
@@ -211,9 +222,15 @@ package final class ObservedDesign {
 
   func setsState(_ id: StepID) -> Bool { if case .set? = graph[id].row?.change { true } else { false } }
 
-  private func passes(of id: StepID) -> Int? {
+  /// The step, and those that start the background tasks around it.
+  private func withTaskStarts(_ id: StepID) -> [StepID] {
+    let handler = graph[id].handler
+    return [id] + (graph[handler].isBackgroundTask ? graph.step(containing: handler).map(withTaskStarts) ?? [] : [])
+  }
+
+  private func passes(of nesting: [StepID]) -> Int? {
     var passes = 1
-    for block in graph.blocks(repeating: id) {
+    for block in nesting.flatMap(graph.blocks(repeating:)) {
       guard case .block(let settings) = graph[block].verb, !settings.restartsAfterWait,
         case .times(let retries) = graph.retry(of: block), passes < 1_000
       else { return nil }
@@ -260,4 +277,12 @@ package final class ObservedDesign {
 extension Graph {
   /// True if the handler's span can be the top of a trigger. A load can start a consumer without a record.
   func startsTraces(_ handler: HandlerID) -> Bool { self[handler].startsItself || handler == workflow.loadHandler }
+}
+
+extension GraphIndex {
+  fileprivate func stepsWithTasks(of handler: HandlerID) -> [StepID] {
+    steps(of: handler).flatMap { step in
+      graph[step].verb.startsTask ? graph[step].verb.callee.map(stepsWithTasks(of:)) ?? [] : [step]
+    }
+  }
 }

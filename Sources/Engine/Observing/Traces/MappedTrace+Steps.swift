@@ -8,7 +8,9 @@ import Spans
 extension MappedTrace {
   func identifyHandler(of attempt: Attempt) {
     guard let node = attempt.node else { return }
-    var handlers = attempt.span.role == .server ? design.requestHandlers[node.index] : design.graph[node].handlers
+    var handlers =
+      attempt.span.role == .server
+      ? design.requestHandlers[node.index] : design.graph[node].handlers.filter { !design.graph[$0].isBackgroundTask }
     if attempt.isDelivery {
       attempt.channel = channel(readBy: attempt, of: node)
       handlers = attempt.channel.map { design.index.consumers(of: $0).filter(handlers.contains) } ?? []
@@ -39,7 +41,8 @@ extension MappedTrace {
     if attempt.handler == nil, !attempt.isDelivery, let handler = attempt.cause.flatMap(onlyCallee) {
       attempt.handler = handler
     }
-    let own = attempt.handler.map(design.index.steps) ?? attempt.node.map { design.stepsOfNode[$0.index] } ?? []
+    let own =
+      attempt.handler.map { design.stepsOfAttempt[$0.index] } ?? attempt.node.map { design.stepsOfNode[$0.index] } ?? []
     for operation in attempt.operations {
       operation.steps = steps(of: operation, in: attempt, among: own)
       guard operation.isCall else { continue }
@@ -106,8 +109,7 @@ extension MappedTrace {
       return calls(of: operation, to: peer, among: own)
     }
     let named = design.steps(named: span.word, in: node).filter { step in
-      design.fits(step, span.role) && !design[step].hasSelector
-        && (attempt.handler == nil || design.graph[step].handler == attempt.handler)
+      design.fits(step, span.role) && !design[step].hasSelector && (attempt.handler == nil || own.contains(step))
     }
     guard named.isEmpty, span.role.isDatabase, !operation.isInner else { return named }
     // A statement whose table cannot be told may be any write.

@@ -106,7 +106,8 @@ struct WaitGraph {
   }
 
   private func turn(at node: NodeID, root: UInt64) -> [UInt64]? {
-    catalogue.graph[node].serial.map { [UInt64(node.raw), catalogue.value(of: $0, for: Lineage(root: root))] }
+    if catalogue.graph[node].hasOneLock { return [UInt64(node.raw)] }
+    return catalogue.graph[node].serial.map { [UInt64(node.raw), catalogue.value(of: $0, for: Lineage(root: root))] }
   }
 }
 

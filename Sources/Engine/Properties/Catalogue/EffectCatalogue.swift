@@ -236,16 +236,14 @@ package final class EffectCatalogue: @unchecked Sendable {
     return graph[step].verb.isEffectOrMessage && index[step].role == .forward && !graph[step].isTransition ? [step] : []
   }
 
-  /// Each event of a topic is an effect of its own, unless the file expects the topic itself only once.
+  /// Each event of a channel is an effect of its own, unless the file expects the channel itself only once.
   ///
   /// - Parameter events: indexed by channel, those of the earlier steps.
   private func ordinalRange(of step: Step, events: inout [[NameID?]]) -> Range<Int> {
     var rank = 0
-    if case .publish(let publish) = step.verb,
-      index.name(spelled: graph[publish.channel].name).map(isExpectedOnce) != true
-    {
-      rank = events[publish.channel.index].firstIndex(of: publish.event) ?? events[publish.channel.index].count
-      if rank == events[publish.channel.index].count { events[publish.channel.index].append(publish.event) }
+    if let channel = step.verb.output, index.name(spelled: graph[channel].name).map(isExpectedOnce) != true {
+      rank = events[channel.index].firstIndex(of: step.verb.event) ?? events[channel.index].count
+      if rank == events[channel.index].count { events[channel.index].append(step.verb.event) }
     }
     // The second range is that of calls and rows.
     let start = (rank == 0 ? 0 : rank + 1) * graph.steps.count

@@ -126,7 +126,10 @@ struct ToleratedCauses {
     return found.count == causes.count ? found.first : nil
   }
 
-  private func names(of handler: HandlerID) -> [String] { [graph[graph[handler].node].name, graph.title(of: handler)] }
+  private func names(of handler: HandlerID) -> [String] {
+    let named = graph[handler].isBackgroundTask ? graph.writtenHandler(of: handler) : handler
+    return [graph[graph[handler].node].name, graph.title(of: named)]
+  }
 
   private func isUndone(_ name: NameID) -> Bool {
     evidence.effects(named: name, for: anomaly.root).contains { evidence.isUndone[$0] }

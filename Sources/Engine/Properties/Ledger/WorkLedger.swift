@@ -480,6 +480,7 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
     case .caught(let reason):
       note(unit, step) { $0.rare.control.noteCatch(by: at, in: unit) }
       if reason == .timedOut { noteTimeout(of: unit, at, step: step) }
+    case .resultLost: break
     case .deadlinePassed: note(unit, step) { $0.hasTimedOut = true }
     case .interrupted, .restarted: note(unit, step) { $0.noteStrandEnd(unit.strand) }
     }

@@ -71,10 +71,11 @@ struct EffectFlow: Sendable {
 
   /// What the consumers would do of `eventually`, if no `when` names the event of this step and it leads to nothing.
   private func effects(missedBy step: StepID) -> [NameID] {
-    guard case .publish(let publish) = index.graph[step].verb else { return [] }
+    let verb = index.graph[step].verb
+    guard verb.output != nil else { return [] }
     let all = index.receivers(of: step).lazy.flatMap(index.steps(of:))
     let isHandled = all.contains {
-      index.runs($0, for: publish.event) && (index[$0].event != nil || !ofRunning[$0.index].isEmpty)
+      index.runs($0, for: verb.event) && (index[$0].event != nil || !ofRunning[$0.index].isEmpty)
     }
     return isHandled
       ? [] : index.graph.expectations.eventually.filter { name in all.contains { ofRunning[$0.index].contains(name) } }

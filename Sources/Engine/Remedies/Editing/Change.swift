@@ -204,7 +204,10 @@ extension Graph {
     func position(in steps: [StepID]) -> [String] { steps.firstIndex(of: id).map { [String($0)] } ?? [] }
     guard let block = block(around: id) else {
       let handler = self[self[id].handler]
-      if let scan = scan(of: self[id].handler) { return path(of: scan) + ["do"] + position(in: handler.steps) }
+      if let outer = step(containing: self[id].handler) {
+        // The only step of a task is the block that starts it.
+        return path(of: outer) + (handler.isBackgroundTask ? [] : ["do"] + position(in: handler.steps))
+      }
       return ["nodes", self[handler.node].name] + (handler.name.map { ["handlers", $0] } ?? ["do"])
         + position(in: handler.steps)
     }

@@ -152,7 +152,7 @@ extension Proposer {
       return false
     }
     guard step.row != nil || isWrite(id) else { return true }
-    guard node.serial == nil, !graph.usesRowInNode(id) else { return false }
+    guard !node.isSerial, !graph.usesRowInNode(id) else { return false }
     // Only a declared row is shared between nodes, and a condition refers to the reads of its own attempt.
     if step.row?.declared != nil, step.row?.isConditional == false { return true }
     let table = step.rowName ?? step.effect

@@ -33,7 +33,7 @@ extension Proposer {
 
   /// Edits that serialize a node's work (`serial`): one alternative for each field that identifies a row.
   var locks: [Proposal] {
-    nodes.flatMap { node in
+    nodes.filter { !graph[$0].hasOneLock }.flatMap { node in
       let fields = eachOnce(dependentWrites(of: node).flatMap(reads).compactMap { graph[$0].row?.field })
       // A missing row cannot be locked, so an insert needs a lock outside its table.
       let inserts = dependentWrites(of: node).contains(where: isInsert)

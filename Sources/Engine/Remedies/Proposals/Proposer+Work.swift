@@ -215,7 +215,7 @@ extension Proposer {
   }
 
   func durableTimers(of node: NodeID) -> Proposal {
-    let triggers = graph[node].handlers.filter { !graph[$0].isVisit }.flatMap { graph[$0].triggers }
+    let triggers = graph[node].handlers.filter { !graph[$0].isNested }.flatMap { graph[$0].triggers }
     let words = triggers.map { trigger -> YamlValue in
       switch trigger {
       case .every(let interval), .cron(let interval): .string("every \(interval.written)")

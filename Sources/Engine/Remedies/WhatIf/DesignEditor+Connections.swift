@@ -9,7 +9,7 @@ import Text
 /// Connects nodes by a call, a queue or a topic, and changes one of these into another.
 extension DesignEditor {
   var connections: EditDialog {
-    let changes = steps.filter { graph[$0].verb.callee != nil }.flatMap(conversions(of:))
+    let changes = steps.filter { graph[$0].verb.remoteCallee != nil }.flatMap(conversions(of:))
     let outputs = channel.map { [$0] } ?? eachOnce(steps.compactMap { graph[$0].verb.output })
     let additions = node.map { node in
       let call = Choice("by a call to ...", detail: "the caller waits for the reply") {
@@ -45,7 +45,7 @@ extension DesignEditor {
     }
     let targets = graph.handlerIDs.filter { id in
       let callee = graph[id]
-      return callee.node != graph[handler].node && graph[callee.node].kind != .client && !callee.isVisit
+      return callee.node != graph[handler].node && graph[callee.node].kind != .client && !callee.isNested
         && (callee.name == nil || callee.triggers.contains(.rpc))
     }
     let known = targets.map { id in
@@ -107,7 +107,7 @@ extension DesignEditor {
   }
 
   private func subscribing(_ id: NodeID, to channel: String) -> [Operation] {
-    let (name, handlers) = (graph[id].name, graph[id].handlers.filter { !graph[$0].isVisit })
+    let (name, handlers) = (graph[id].name, graph[id].handlers.filter { !graph[$0].isNested })
     guard let handler = handlers.first, graph[handler].name == nil else {
       return [.set(["nodes", name, "handlers", channel], to: .list([]))]
     }

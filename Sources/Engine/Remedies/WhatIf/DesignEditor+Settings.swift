@@ -13,7 +13,7 @@ extension DesignEditor {
 
   /// The subject's own calls if it has any, else the calls to it.
   var calls: [StepID] {
-    let own = steps.filter { graph[$0].verb.callee != nil }
+    let own = steps.filter { graph[$0].verb.remoteCallee != nil }
     return own.isEmpty ? node.map { graph[$0].handlers.flatMap(index.callers) } ?? [] : own
   }
 
@@ -23,7 +23,7 @@ extension DesignEditor {
     let own = (steps + callees.filter { graph[$0].verb.ownEffect != nil }).withoutRepeats.filter { id in
       let verb = graph[id].verb
       return graph[graph.node(of: id)].kind != .external
-        && (verb.callee != nil || verb.ownEffect != nil || verb.output != nil)
+        && (verb.remoteCallee != nil || verb.ownEffect != nil || verb.output != nil)
     }
     return own.isEmpty ? calls : own
   }

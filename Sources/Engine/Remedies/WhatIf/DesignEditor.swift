@@ -71,14 +71,14 @@ public struct DesignEditor: Sendable, ChangeSource {
 
   func owner(of id: StepID) -> String { graph[graph.node(of: id)].name }
 
-  func callee(of id: StepID) -> String? { graph[id].verb.callee.map { graph[graph[$0].node].name } }
+  func callee(of id: StepID) -> String? { graph[id].verb.remoteCallee.map { graph[graph[$0].node].name } }
 
   func name(of id: HandlerID) -> String { graph.title(of: id) }
 
   /// `shop -> pay`, or `charge in pay`.
   func name(of id: StepID) -> String {
     let (handler, step) = (name(of: graph[id].handler), graph[id])
-    return step.verb.callee != nil || step.verb.output != nil
+    return step.verb.remoteCallee != nil || step.verb.output != nil
       ? "\(handler) -> \(step.label)" : "\(step.label) in \(handler)"
   }
 
@@ -129,7 +129,7 @@ public struct DesignEditor: Sendable, ChangeSource {
 
   /// Asks which handler is meant, if the node has several.
   func inHandler(of node: NodeID, next: @escaping @Sendable (HandlerID) -> EditDialog) -> EditDialog {
-    let handlers = graph[node].handlers.filter { !graph[$0].isVisit }
+    let handlers = graph[node].handlers.filter { !graph[$0].isNested }
     guard handlers.count != 1 else { return next(handlers[0]) }
     return .menu("In which handler?", handlers.map { id in Choice(name(of: id)) { next(id) } })
   }

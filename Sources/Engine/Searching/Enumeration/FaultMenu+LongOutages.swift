@@ -15,7 +15,8 @@ extension FaultMenu {
     case .crash(.node(let node), _, _): length = min(length, deployment.graph.longestStop(of: node))
     case .message(.delay, .link(let from, let to)):
       length = [from, to].compactMap(\.node).reduce(length, onPlatform)
-    case .crash, .pause, .down, .slow, .skew, .partition, .message, .poison, .deploy, .hold, .redrive: break
+    case .crash, .pause, .down, .slow, .skew, .partition, .message, .poison, .lostResult, .deploy, .hold, .redrive:
+      break
     }
     let usual = short.fault.kind.duration
     guard short.fault.kind.isFiniteOutage, length > usual else { return nil }

@@ -13,7 +13,7 @@ package final class FaultMenu: Sendable {
   package struct Rank: Hashable, Comparable, Codable, Sendable {
     enum Kind: UInt64, Sendable {
       case crash, checkpointCrash, replicaCrash, pause, outage, partition, message, poison, slow, skew, longPause, hold
-      case counterpart
+      case counterpart, lostResult
     }
     private let word: UInt64
     /// 0 for the short faults, which come first; then the lengths of a long outage.
@@ -155,6 +155,28 @@ package final class FaultMenu: Sendable {
   func idleRestart(of node: NodeID, at instant: SimInstant, nth: Int) -> FaultSite.Offer {
     let rank = Rank(.crash, node.index, 3 * graph.steps.count + 4, nth: nth)
     return offer(.crash(.node(node), restart: .zero, disk: .keep), .at(instant), 1, rank)
+  }
+
+  /// A crash just before a buffered message leaves. Its handler may have answered by then, and no step lies there.
+  func crashes(withBufferOf step: StepID, filledAt instant: SimInstant, nth: Int) -> [FaultSite.Offer] {
+    let node = node(of: .step(step))
+    guard canStop(node) else { return [] }
+    let crash = FaultKind.crash(.node(node), restart: briefCrash(of: node), disk: .keep)
+    let last = previous(instant + NodeMachine.linger + .microseconds(-1))
+    return [offer(crash, .at(last), 1, .init(.crash, node.index, pointsBefore[step.index] + 1, nth: 1 << 21 + nth))]
+  }
+
+  /// The step acts and reports an error, where something reacts to that. Otherwise a crash after it does the same.
+  func lostResults(of step: StepID, nth: Int) -> [FaultSite.Offer] {
+    let node = graph[self.node(of: .step(step))]
+    guard graph.canLoseResult(step), !graph.isOnPlatform else { return [] }
+    let isRetried = graph.retry(of: step, after: .timeout).allowsAnother(after: 0)
+    // A durable run repeats the step after a crash, too.
+    let isOwnRetry = isRetried && (node.work != .durable || node.isManaged || toleratesByFault)
+    let hasUndo = graph.steps[...step.index].contains { $0.handler == graph[step].handler && $0.undo != nil }
+    let isHandled = graph.activity(around: step) != nil || !graph.catchers(of: step).isEmpty || hasUndo && !isRetried
+    guard isOwnRetry || isHandled else { return [] }
+    return [offer(.lostResult(step), .at(.start), nth, .init(.lostResult, step.index, nth: nth))]
   }
 
   private func canStop(_ node: NodeID) -> Bool { isWorker[node.index] || mustRideOut(.node(node)) }
@@ -325,6 +347,7 @@ package final class FaultMenu: Sendable {
       guard case .call = graph[step].verb else { return [] }
     }
     guard !graph[step].verb.isTransaction, !graph[step].verb.isBlock, !graph[step].verb.endsHandler else { return [] }
+    guard !graph[step].verb.startsTask else { return [] }
     // Only a bad record behind a good one brings that back with it.
     let isBatched = graph[graph[step].handler].readers.contains { $0.batch > 1 && ($0.partial == .all || $0.polls) }
     // A stream job goes back to its checkpoint, which may lie before the first of two triggers.

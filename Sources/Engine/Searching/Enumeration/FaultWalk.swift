@@ -200,7 +200,7 @@ struct FaultWalk: Sendable {
       let key = Prolonged(kind: fault.kind, instance: fault.instance)
       return prolongedAt.updateValue(activity[node.index], forKey: key) != activity[node.index]
     case (.crash, _), (.pause, _), (.down, _), (.slow, _), (.skew, _), (.partition, _), (.message, _), (.poison, _),
-      (.deploy, _), (.hold, _), (.redrive, _):
+      (.lostResult, _), (.deploy, _), (.hold, _), (.redrive, _):
       return false
     }
   }
@@ -258,6 +258,10 @@ struct FaultWalk: Sendable {
       // Without a record, done and recorded are one state.
       let isHalf = deployment.graph[unit.node].work == .durable
       note(.during(.step(step)), isTold: isHalf, &found)
+      if deployment[step].bufferTimeout != nil, limit == nil {
+        let nth = counts[Place(point: .during(.step(step)), instance: nil)] ?? 1
+        timed += menu.crashes(withBufferOf: step, filledAt: now, nth: nth).map { ($0, observation, nil) }
+      }
     // A wait has a middle in any node.
     case .waiting(let unit, let step):
       activity[unit.node.index] += 1
@@ -306,9 +310,11 @@ struct FaultWalk: Sendable {
     let nth = counts[place] ?? 1
     guard isTold else { return }
     if let limit, nth - (uncounted[place] ?? 0) > limit { return omissions.add(.laterRepetition) }
-    found.add(
-      menu.faults(at: place.point, nth: nth, instance: place.instance),
-      matched: nth - found.points.count { $0 == place })
+    var offers = menu.faults(at: place.point, nth: nth, instance: place.instance)
+    if case .before(.step(let step)) = place.point, place.instance == nil {
+      offers += menu.lostResults(of: step, nth: nth)
+    }
+    found.add(offers, matched: nth - found.points.count { $0 == place })
   }
 
   private mutating func noteInvolvement(of node: NodeID, _ found: inout Found) {

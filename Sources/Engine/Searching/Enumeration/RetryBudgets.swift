@@ -89,7 +89,9 @@ struct RetryBudgets {
     return graph.nodes.compactMap(\.dedupWindow) + outlasted + sends + graph.rows.compactMap(\.expires)
   }
 
-  private var stepDeadlines: [SimDuration] { graph.stepIDs.map(deadline) + graph.steps.compactMap(\.within) }
+  private var stepDeadlines: [SimDuration] {
+    graph.stepIDs.map(deadline) + graph.steps.compactMap(\.within) + graph.stepIDs.compactMap(graph.bufferTimeout)
+  }
 
   private func deadline(of step: StepID) -> SimDuration {
     switch graph[step].verb {

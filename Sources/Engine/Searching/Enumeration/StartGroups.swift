@@ -149,7 +149,7 @@ struct StartGroups {
   private static func resources(of handler: HandlerID, _ index: GraphIndex) -> [Resource] {
     let graph = index.graph
     let node = graph[handler].node
-    var resources: [Resource] = graph[node].serial == nil ? [] : [.lock(node)]
+    var resources: [Resource] = graph[node].isSerial ? [.lock(node)] : []
     if graph[handler].steps.isEmpty { resources.append(.external(handler)) }
     let exclusions = graph.expectations.exclusive
     for step in index.steps(of: handler).map({ graph[$0] }) {

@@ -52,5 +52,5 @@ struct RandomFaults: Sendable {
 }
 
 extension FaultSite {
-  fileprivate var step: StepID? { if case .poison(let step) = offer.fault.kind { step } else { occasion?.step } }
+  fileprivate var step: StepID? { offer.fault.kind.step ?? occasion?.step }
 }

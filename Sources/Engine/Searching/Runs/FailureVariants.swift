@@ -54,6 +54,9 @@ extension SearchTally.Finding {
     if anomaly.reason == .differentKeys { return .differentKeys }
     if anomaly.reason == .keyShared || anomaly.reason == .runShared { return .sharedKey }
     if anomaly.reason == .notAcknowledged { return .lateAcknowledgement }
+    if anomaly.reason == .unconfirmed, faults.contains(where: { $0.kind.targets.contains { $0.node == nil } }) {
+      return .lostSend
+    }
     if anomaly.reason == .lockHeld { return .heldLock }
     guard anomaly.reason == .recordGone, case .channel(let channel) = anomaly.subject else { return .usual }
     guard let settings = graph.channels.dropFirst(channel.index).first else { return .usual }

@@ -277,7 +277,8 @@ package struct SearchTally: Sendable {
     count(run)
     for var finding in Self.findings(in: run) {
       let mechanism = finding.mechanism(in: graph)
-      finding.ending = mechanism == .usual ? WorkEnding(of: finding, in: run.judgement, graph) : nil
+      finding.ending =
+        mechanism == .usual || mechanism == .lostSend ? WorkEnding(of: finding, in: run.judgement, graph) : nil
       keep(finding)
       guard finding.standing.faults <= 1 else { continue }
       let variant = Variant(thing: finding.thing, mechanism: mechanism, ending: finding.ending)

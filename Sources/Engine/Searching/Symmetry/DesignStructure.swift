@@ -148,6 +148,7 @@ struct DesignStructure: Sendable {
       return .block(block)
     case .send(var send):
       (send.channel, send.key, send.replyTo) = (blank(send.channel), blank(send.key), blank(send.replyTo))
+      send.event = blank(send.event)
       return .send(send)
     case .publish(var publish):
       (publish.channel, publish.key, publish.event) = (blank(publish.channel), blank(publish.key), blank(publish.event))

@@ -40,7 +40,7 @@ struct SpanGaps {
     let limits = graph.expectations.ridesOut.isEmpty ? [] : [Gap("`rides_out`", "spans do not show outages")]
     return promise + unfinishedWork + oversized + unknownStatements + unnamedSends + invisibleEffects + uncountedEffects
       + orders
-      + rows + forbiddenEffects + controlFlow + joins + limits + [general]
+      + rows + forbiddenEffects + controlFlow + tasks + joins + limits + [general]
   }
 
   private var tally: Tally { analysis.tally }
@@ -267,6 +267,16 @@ struct SpanGaps {
       + gap(
         deadlines, "`within` counts only from the first span, and not in loops, retried blocks or engine activities")
       + secondStarts
+  }
+
+  private var tasks: [Gap] {
+    let needed = expected.flatMap(design.steps).map { graph[$0].handler }
+    return graph.stepIDs.filter { graph[$0].verb.startsTask }.flatMap { step in
+      let reached = design.index.handlers(below: graph[step].verb.callee.map { [$0.index] } ?? [])
+      return gap(
+        [step], "spans do not show that a background task has ended, so its missing steps are not judged",
+        isBlocking: isComplete && reached.contains(where: needed.contains))
+    }
   }
 
   private var joins: [Gap] {

@@ -101,7 +101,7 @@ extension MomentReader {
       return store.locks.isEmpty ? [] : [Fact(.locks, store.locks.count, " held")]
     }
     func value(_ lineage: Lineage) -> String {
-      graph.label(ofKey: execution.deployment.value(of: graph[node].serial, for: lineage).packed)
+      execution.deployment.label(ofLockIn: node, for: lineage)
     }
     let past = branch.trace.prefix { $0.step <= survey.track.step }
     let known = RowFacts(of: node, in: past)

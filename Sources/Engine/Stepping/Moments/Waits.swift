@@ -31,7 +31,7 @@ struct Waits {
 
   private mutating func add(_ work: WorkProgress, of root: UInt64) {
     let node = graph[work.handler].node
-    if graph[node].serial != nil, [.running, .requested, .stored, .interrupted].contains(work.state) {
+    if graph[node].isSerial, [.running, .requested, .stored, .interrupted].contains(work.state) {
       turns.append(
         Turn(node: node, lineage: work.unit?.lineage ?? Lineage(root: root), isRunning: work.state == .running))
     }

@@ -20,7 +20,7 @@ extension RunFile {
   private static let culprits: [(verb: String, fault: FaultKeyword)] = [
     ("crash", .crash), ("restart", .crash), ("pause", .pause), ("resume", .pause), ("refuse", .down),
     ("accept", .down), ("late", .down), ("sever", .partition), ("heal", .partition), ("poison", .poison),
-    ("drop", .drop),
+    ("drop", .drop), ("lose", .drop),
     ("duplicate", .duplicate), ("twice", .duplicate),
     ("refuse", .deploy), ("crash", .deploy), ("restart", .deploy), ("accept", .deploy), ("change", .deploy),
     ("shutdown", .deploy),

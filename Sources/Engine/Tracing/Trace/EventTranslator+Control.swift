@@ -47,6 +47,7 @@ extension EventTranslator {
     case .blockFailed(let inner, let reason):
       TraceEvent(lane, .blockFailed, inner == step ? nil : name(inner), detail: .failure(reason))
     case .caught: TraceEvent(lane, .caught, name(step))
+    case .resultLost: TraceEvent(lane, .resultLost, name(step))
     case .deadlinePassed:
       TraceEvent(lane, .deadlinePassed, name(step), detail: graph[step].within.map { .duration($0) })
     case .interrupted: TraceEvent(lane, .interrupted, name(step))

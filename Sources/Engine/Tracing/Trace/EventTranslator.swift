@@ -61,7 +61,7 @@ struct EventTranslator: Sendable {
     case .poison(let step, _): TraceEvent(lane(machine), .poisoned, name(step))
     case .storeTwice(let nth): TraceEvent(lane(machine), .storingTwice, detail: number(nth))
     case .change(let step): TraceEvent(lane(machine), .codeChanged, name(step))
-    case .trigger, .tick, .signal, .startLate, .owner, .recover, .shutDown, .log: nil
+    case .trigger, .tick, .loseResult, .signal, .startLate, .owner, .recover, .shutDown, .log: nil
     }
   }
 
@@ -288,7 +288,8 @@ struct EventTranslator: Sendable {
       case .released: .unlocked
       case .expired: .lockExpired
       }
-    return TraceEvent(lane, verb, .name(label(graph[unit.node].serial, unit.lineage)), for: label(unit.root))
+    return TraceEvent(
+      lane, verb, .name(deployment.label(ofLockIn: unit.node, for: unit.lineage)), for: label(unit.root))
   }
 
   private func overflowLimit(of channel: ChannelID) -> TraceEvent.Detail? {

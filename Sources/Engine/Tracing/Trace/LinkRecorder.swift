@@ -19,7 +19,7 @@ struct LinkRecorder: Sendable {
     guard case .observed(let machine, .work(let observation)) = event else { return links }
     (links.work, links.message) = observation.ids
     if let step = observation.step, case .call(let call) = graph[step].verb {
-      links.callee = graph[call.target].name
+      (links.callee, links.isLocal) = (graph[call.target].name, call.isLocal)
       if case .called = observation { links.isEarly = !call.isAwaited && !call.isReliable }
     }
     if case .acknowledged(let record) = observation, let consumer = record.consumer {

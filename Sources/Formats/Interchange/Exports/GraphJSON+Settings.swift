@@ -36,7 +36,7 @@ extension GraphJSON {
     }
     let steps = graph.stepIDs.filter { node.handlers.contains(graph[$0].handler) }
     writer.words("unrecorded", steps.filter { !graph[$0].isRecorded }.map { graph[$0].label })
-    writer.list("calls", steps.filter { graph[$0].verb.callee != nil }) { writer, step in
+    writer.list("calls", steps.filter { graph[$0].verb.remoteCallee != nil }) { writer, step in
       guard case .call(let call) = graph[step].verb else { return }
       writer.field("step", graph[step].label)
       writer.field("timeout", time(call.timeout))
@@ -55,9 +55,9 @@ extension GraphJSON {
     func labels(_ steps: [StepID]) -> [String] { steps.map { graph[$0].label } }
     if node.isPinned { writer.field("pinned", true) }
     let accesses = steps.compactMap { step in graph[step].row.map { (step: graph[step], row: $0) } }
-    if let field = node.serial, node.lockLease != nil || !accesses.isEmpty {
+    if node.isSerial, node.hasOneLock || node.lockLease != nil || !accesses.isEmpty {
       writer.object("lock") { writer in
-        writer.field("by", graph[field])
+        writer.field("by", node.serial.map { graph[$0] })
         writer.field("lease", node.lockLease.map(time))
       }
     }

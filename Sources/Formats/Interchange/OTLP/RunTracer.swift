@@ -41,6 +41,11 @@ struct RunTracer {
   mutating func spans(of position: Int) -> [ExportedSpan] {
     let entry = run.entries[position]
     let above = entry.parent.map { contexts[$0] }
+    // The start of a task is no span of its own.
+    if let above, entry.handler == nil, entry.step.map({ graph[$0].verb.startsTask }) == true {
+      contexts.append(above)
+      return []
+    }
     let context = ExportedSpan.Context(trace: above?.trace ?? id(~entry.root), span: id(UInt64(position)))
     var span = ExportedSpan(
       machine: entry.machine, context: context, parent: above?.span, start: entry.start.nanoseconds,
@@ -75,7 +80,8 @@ struct RunTracer {
     if let channel = channel(of: entry) { return describe(entry, on: channel, in: &span) }
     switch entry.subject {
     case .attempt(let handler):
-      (span.name, span.kind) = (name(of: handler), entry.parent == nil ? .internal : .server)
+      let isRequest = entry.parent != nil && !graph[handler].isBackgroundTask
+      (span.name, span.kind) = (name(of: handler), isRequest ? .server : .internal)
       if span.kind == .server { span.set("rpc.method", graph[handler].name) }
     // No database sees a row that lives in a node.
     case .step(let step) where graph.usesRowInNode(step): span.name = graph[step].label

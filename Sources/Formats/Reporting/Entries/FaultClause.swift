@@ -24,6 +24,7 @@ extension NamedFault {
     case .deploy: "\(target) is deployed"
     case .poison: "\(target) always fails at \(blame.numberedLabels.stepWords(name))"
     case .partition: "\(enumerated(ends)) are cut off from each other\(length)"
+    case .drop where isLostResult: "\(blame.numberedLabels.stepWords(name)) takes effect but times out"
     case .drop: "\(message) is lost"
     case .duplicate: "\(message) comes twice"
     case .reorder: "\(message) is overtaken"

@@ -10,7 +10,7 @@ enum Releases {
     "0.2.0": ["HW110", "HW111", "HW112", "HW113", "HW210", "HW211", "HW510", "HW511", "HW907"],
     "0.3.0": ["HW054", "HW114", "HW212", "HW213", "HW601", "HW602", "HW603", "HW604", "HW605", "HW606"],
     "0.6.0": ["HW055", "HW115", "HW214", "HW908"],
-    "0.7.0": ["HW909", "HW910", "HW911", "HW912", "HW913"],
+    "0.7.0": ["HW056", "HW057", "HW909", "HW910", "HW911", "HW912", "HW913"],
   ]
 
   /// The first release with random runs before a PASS.
@@ -24,6 +24,7 @@ enum Releases {
   /// The first release whose search makes this run; nil if that is not known.
   static func since(_ run: RunSpecification) -> String? {
     if run.distance != nil || !run.choices.responseTimes.isEmpty { return "0.7.0" }
+    if run.faults.contains(where: \.isLostResult) { return "0.7.0" }
     return run.faults.contains(where: \.isLateRequest) ? "0.6.0" : nil
   }
 

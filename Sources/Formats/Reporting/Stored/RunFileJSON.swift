@@ -110,7 +110,7 @@ public enum RunFileJSON {
       expected: try fields.value("expected").object(expected),
       hashes: try fields.value("hashes").object(hashes))
     let releases: [String: ReleaseRules] = [
-      "0.2.0": .release2, "0.3.0": .release4, "0.4.0": .release4, "0.5.0": .release5,
+      "0.2.0": .release2, "0.3.0": .release4, "0.4.0": .release4, "0.5.0": .release5, "0.6.0": .release6,
     ]
     run.rules = fields.optional("appends") == nil ? .release1 : releases[engine] ?? .current
     if run.rules != .release1 { _ = try fields.word("appends", of: Appends.self) }

@@ -229,7 +229,9 @@ struct ChainWords {
     let phrases: [TraceEvent.Verb: String] = [
       .started: "\(request) starts first",
       .overwrote: "\(worker(event)) overwrites \(object)\(self.request(of: event))",
-      .called: action(event) + (event.links.isEarly ? ", without waiting" : timeout(of: event)),
+      .called: event.links.isLocal
+        ? "\(node) starts a background task"
+        : action(event) + (event.links.isEarly ? ", without waiting" : timeout(of: event)),
       .sentUnconfirmed: "\(node) sends to \(object), without waiting",
       .acknowledged: "\(node) acknowledges before the work",
       .replied: "\(node) replies ok before its work is done",
@@ -326,6 +328,7 @@ struct ChainWords {
       .clockAhead: "the clock of \(actor) jumps by \(amount)",
       .poisoned:
         "\(shortName(fault.node)) always fails at \(object)\(event.root == nil ? "" : request(of: event)) (poison)",
+      .resultLost: "\(object) takes effect, and \(actor) gets a timeout",
       .storingTwice: "\(actor) stores a record twice",
       .codeChanged: "a deploy changes \(object) in \(actor)",
       .duplicated: "the network duplicates \(message(sentAt: fault.cause))",

@@ -44,6 +44,7 @@ public enum TracePrinter: Sendable {
     let key: String
     let isInMemory: Bool
     let isCommit: Bool
+    let isLocal: Bool
     private(set) var subject = ""
     private(set) var detail = ""
     private(set) var number: UInt64 = 0
@@ -54,6 +55,7 @@ public enum TracePrinter: Sendable {
       (verb, actor, key) = (event.verb, event.actor, event.key ?? "")
       isInMemory = event.isRowInMemory
       isCommit = event.commitsStagedRow
+      isLocal = event.links.isLocal
       switch event.subject {
       case .name(let name): subject = name
       case .message(let message): subject = "\(printer.noun(for: message)) from \(message.from) to \(message.to)"
@@ -146,7 +148,7 @@ extension TracePrinter.Parts {
     case .held: "holds back \(heldWork)"
     case .released: "continues \(key.isEmpty ? "with the work that was held" : heldWork)"
     case .codeChanged: "now runs code that differs at step \(subject)"
-    case .called: "calls \(subject)\(again("attempt"))"
+    case .called: isLocal ? "starts a background task" : "calls \(subject)\(again("attempt"))"
     case .receivedReply: "receives the reply of \(subject)"
     case .gaveUp: "gives up on \(subject): \(detail)"
     case .replied where isByServer: "replies through its server"
@@ -204,6 +206,7 @@ extension TracePrinter.Parts {
     case .clockAhead: "has its clock jump ahead by \(detail)"
     case .clockBack: "has its clock jump back by \(detail)"
     case .poisoned: "will always fail at \(subject) for this trigger"
+    case .resultLost: "loses the result of \(subject), which has taken effect"
     case .storingTwice: "will store record \(number) twice"
     case .recoveryBegan: "begins: every fault ends, and pending work gets another chance"
     case .fixed: "is fixed, and no longer fails"

@@ -30,7 +30,10 @@ private struct PickedWay: Sendable {
 
   static let all: [PickedWay] = [
     Self(.crash, .crash) { $0.machines.map { .crash($0, restart: .seconds(1), disk: .keep) } },
-    Self(.drop, .drop) { $0.links.map { .message(.drop, $0) } },
+    Self(.drop, .drop) { targets in
+      targets.links.map { .message(.drop, $0) }
+        + targets.graph.stepIDs.filter(targets.graph.canLoseResult).map { .lostResult($0) }
+    },
     Self(.duplicate, .duplicate) { $0.links.map { .message(.duplicate, $0) } },
     Self(.delay, .delay) { $0.links.map { .message(.delay(by: .seconds(5)), $0) } },
     Self(.reorder, .reorder) { $0.links.map { .message(.reorder, $0) } },

@@ -249,7 +249,7 @@ extension FaultMenuBuilder {
     guard state.history.tracedSteps == nil, let requests = state.moment.requests else { return true }
     let now = state.moment.step
     let verb = graph[step].verb
-    let hasEntries = verb.ownEffect != nil || verb.callee != nil || verb.output != nil
+    let hasEntries = verb.ownEffect != nil || verb.remoteCallee != nil || verb.output != nil
     return requests.attempts.entries.contains { entry in
       if hasEntries { return entry.step == step && entry.start.step > now }
       guard entry.handler == graph[step].handler, entry.end.step > now else { return false }

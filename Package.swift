@@ -11,6 +11,7 @@ let layers: [[Module]] = [
     hot("Kernel/Primitives"),
     warm("Kernel/Text"),
     cold("Design/Diagnostics"),
+    warm("Design/CodePlaces"),
     hot("Formats/Spans"),
     system("Formats/CLibYAML"),
     system("CMalloc"),
@@ -124,7 +125,7 @@ let layers: [[Module]] = [
     cold(
       "Engine/Checking",
       """
-      ClusterModel CouplingAnalysis CouplingRuns DesignDiff DesignRules Documents Explaining Exploration GraphFile
+      ClusterModel CodePlaces CouplingAnalysis CouplingRuns DesignDiff DesignRules Documents Explaining Exploration GraphFile
       GraphNodes Infrastructure LabEngine LabWorld MachineContract Primitives ProgressGraph Properties Results Searching
       Simulation Text Tracing
       """)
@@ -230,6 +231,7 @@ let tests: [Module] = [
   test("Logs/ObjectLogTests", "LogTesting", data: "Transcripts"),
   test("Logs/LogDescriptorsTests", "LogBench"),
   test("Logs/LogBenchTests", "LabTesting LogBench"),
+  test("Design/CodePlacesTests", "CodePlaces"),
   test("Design/ProgressGraphTests", "GraphFile"),
   test("Design/GraphFileTests", "LabTesting GraphFile", data: "Fixtures"),
   test("Design/InfrastructureTests", "LabTesting Checking"),

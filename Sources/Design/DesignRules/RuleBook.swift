@@ -9,6 +9,9 @@ public enum RuleBook {
   /// The code of a design that fails with the default of a real client. Runs find it, so it has no rule.
   public static let clientDefaultCode = "HW115"
 
+  /// The codes of cited code that is gone, that has changed, and that was never confirmed.
+  public static let (goneCode, changedCode, unconfirmedCode) = ("HW801", "HW802", "HW803")
+
   /// What there is to know about each rule, in the order of their codes.
   public static let guides: [RuleGuide] = rules.map { $0.guide }
 
@@ -16,7 +19,10 @@ public enum RuleBook {
   public static let reportedAsLoss = [SilentDrop.guide.code, VanishingDeadLetters.guide.code]
 
   /// The codes of findings that have no rule of their own, but can be configured like one.
-  public static let otherCodes = [AnomalyCode.lost.rawValue, unusedWaiverCode, expiredWaiverCode, clientDefaultCode]
+  public static let otherCodes = [
+    AnomalyCode.lost.rawValue, unusedWaiverCode, expiredWaiverCode, clientDefaultCode, goneCode, changedCode,
+    unconfirmedCode,
+  ]
 
   /// Nil for a code that is no rule's.
   public static func guide(to code: String) -> RuleGuide? { guides.first { $0.code == code } }

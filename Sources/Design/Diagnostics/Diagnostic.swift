@@ -93,8 +93,10 @@ public struct SourceSpan: Hashable, Comparable, Codable, Sendable {
   public var endColumn: Int
   /// The whole line `line` without its line break, so that a report need not read the file again.
   public var text: String
-  /// Nil for the design's own file; else a template under an overlay, a baseline, or an option such as `--fault`.
+  /// Nil for the design's own file; else a shared file, a template, a baseline, or an option such as `--fault`.
   public var file: String?
+  /// The code that the design cites for what stands here; nil if there is none, or if it was not read.
+  public var code: CodeLocation?
 
   public init(line: Int, column: Int, endLine: Int, endColumn: Int, text: String = "") {
     self.line = line

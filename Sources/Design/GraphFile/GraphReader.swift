@@ -1,4 +1,5 @@
 package import Documents
+import Primitives
 public import ProgressGraph
 
 /// Reads graph files: text in, a validated graph with the place of everything in it out, or located diagnostics.
@@ -18,10 +19,8 @@ public enum GraphReader {
   private static func read(_ bytes: [UInt8], file: String) -> Decoded {
     var findings = Findings(checking: bytes, file: file)
     if !findings.hasError, let root = YamlDocument.read(&findings) {
-      guard let key = overlayKey(in: root) else { return assemble(root, findings) }
-      findings.error(
-        .misplacedKey, at: key, "\(key.kindText) belongs to an overlay, and there is no infrastructure file here",
-        hint: "name one in the same folder as this file: `from: template.yaml`")
+      guard let obstacle = obstacle(in: root, of: findings.source) else { return assemble(root, findings) }
+      findings.add(obstacle)
     }
     let source = findings.source
     return Decoded(graph: nil, diagnostics: findings.sorted(), sources: SourceMap(source: source), source: source)
@@ -32,7 +31,7 @@ public enum GraphReader {
   package static func decode(_ text: YamlText, editOf known: Decoded) -> Decoded {
     precondition(known.graph?.isOnPlatform == false, "only a valid graph file has been checked whole")
     let findings = Findings(checking: text.bytes, file: known.source.file)
-    if !findings.hasError, let root = text.root.plainTree, overlayKey(in: root) == nil {
+    if !findings.hasError, let root = text.root.plainTree, obstacle(in: root, of: findings.source) == nil {
       let edited = EditedDocument(root, editOf: known.sources.root)
       let decoded = assemble(canonical: edited.whole, checking: edited.changes, findings)
       if decoded.graph != nil { return decoded }
@@ -40,7 +39,26 @@ public enum GraphReader {
     return decode(text.bytes, file: known.source.file)
   }
 
-  private static func overlayKey(in root: Item) -> Item? { (root.pair("from") ?? root.pair("parameters"))?.key }
+  /// Why a document is no design without other files; nil if it is one.
+  package static func obstacle(in root: Item, of source: SourceText) -> Diagnostic? {
+    if let key = (root.pair("from") ?? root.pair("parameters"))?.key {
+      return Diagnostic(
+        code: .misplacedKey, message: "\(key.kindText) belongs to an overlay, and there is no infrastructure file here",
+        hint: "name one in the same folder as this file: `from: template.yaml`", span: source.span(of: key))
+    }
+    if isShared(root), let key = root.pair("shared")?.key {
+      return Diagnostic(
+        code: .misplacedKey, message: "a shared file is no design of its own",
+        hint: "name a design that includes it, or remove `shared`", span: source.span(of: key))
+    }
+    return root.pair("include").map {
+      Diagnostic(
+        code: .unreadableFile, message: "included files cannot be read here",
+        hint: "only a design that is a file of its own can have `include`", span: source.span(of: $0.key))
+    }
+  }
+
+  package static func isShared(_ root: Item) -> Bool { root["shared"]?.text.flatMap { Spelling.flag($0) } == true }
 
   package static func assemble(_ root: Item, _ findings: Findings) -> Decoded {
     var (root, findings) = (Respelling.canonical(root, as: .table(Tables.graph)), findings)
@@ -63,9 +81,10 @@ public enum GraphReader {
   private static let mostCorrectionPasses = 6
 
   private static func assemble(canonical root: Item, checking unchecked: Item, _ findings: Findings) -> Decoded {
-    let source = findings.source
+    var (root, findings, source) = (root, findings, findings.source)
+    findings.check(unchecked, .table(Tables.graph))
+    source.citations = Citations(takingFrom: &root, &findings)
     var assembly = GraphAssembly(findings: findings, root: root)
-    assembly.findings.check(unchecked, .table(Tables.graph))
     assembly.readGraph()
     let hasError = assembly.findings.hasError
     return Decoded(

@@ -62,6 +62,11 @@ public enum Infrastructure {
 
   public static func files(inBundle bytes: [UInt8]) -> [String] { FileBundle(bytes)?.files.map(\.name) ?? [] }
 
+  /// The files of a bundle with their contents; nil for any other text.
+  package static func unbundle(_ bytes: [UInt8]) -> [(name: String, bytes: [UInt8])]? { FileBundle(bytes)?.files }
+
+  package static func bundle(_ files: [(name: String, bytes: [UInt8])]) -> [UInt8] { FileBundle(files: files).bytes }
+
   /// A bundle that is read as version 0.2.0 read it, with one instance of each Terraform block; nil without Terraform.
   package static func withSingleInstances(_ bytes: [UInt8]) -> [UInt8]? {
     guard var bundle = FileBundle(bytes), bundle.files.contains(where: { $0.name.hasSuffix(".tf") }) else { return nil }
@@ -76,9 +81,13 @@ public enum Infrastructure {
 
   /// The text to store for `decode`: a graph file as it is, but only the `StoredModel` of infrastructure files.
   ///
-  /// Empty for infrastructure files that cannot be read.
+  /// A design with shared files or citations is stored merged, and without the citations, which have text of the code.
+  /// Empty for a bundle that cannot be read.
   package static func storedBytes(of decoded: Decoded) -> [UInt8] {
-    guard let reading = decoded.platform else { return decoded.source.parts.isEmpty ? decoded.source.bytes : [] }
+    guard let reading = decoded.platform else {
+      if decoded.source.parts.isEmpty, decoded.source.citations.all.isEmpty { return decoded.source.bytes }
+      return decoded.graph == nil ? [] : Array(decoded.sources.graphFileText.utf8)
+    }
     if let stored = reading.storedBundle { return stored }
     guard let model = try? JSONEncoding.bytes(of: StoredModel(reading, decoded.sources)) else {
       preconditionFailure("strings and integers can always be encoded")
@@ -88,6 +97,9 @@ public enum Infrastructure {
 
   private static func decode(_ bundle: FileBundle, file: String) -> Decoded {
     if bundle.files[0].name == StoredModel.fileName { return StoredModel.decode(bundle, file: file) }
+    if SharedFiles.hasIncludes(bundle.files[0].bytes), !bundle.files[0].name.hasSuffix(".tf") {
+      return SharedFiles.decode(bundle, file: file)
+    }
     let contents = Dictionary(bundle.files.map { ($0.name, $0.bytes) }) { first, _ in first }
     let folders = Dictionary(grouping: bundle.files.map { $0.name.pieces("/") }) { Array($0.dropLast()) }
     let files = TemplateFiles(read: { contents[$0] }, list: { folders[$0.pieces("/")]?.compactMap(\.last) ?? [] })
@@ -127,6 +139,13 @@ public enum Infrastructure {
     }
     var decoded = GraphReader.assemble(root, findings)
     decoded.graph?.isOnPlatform = true
+    if let citation = decoded.source.citations.all.first {
+      decoded.graph = nil
+      decoded.diagnostics.append(
+        Diagnostic(
+          code: .conflictingKeys, message: "an overlay cannot have `source`",
+          hint: "`headway import` writes a graph file, which can", span: source.span(of: citation.item)))
+    }
     // Drop warnings that are normal for templates, such as for uncalled functions or for having no expectations.
     decoded.diagnostics.removeAll {
       $0.code == DiagnosticCode.nothingExpected.rawValue
@@ -144,6 +163,9 @@ public enum Infrastructure {
     // Open the file that the user named before any other, because it must come first in the file bundle.
     _ = files.text(name)
     var overlay = isOverlay ? Overlay(named: name, files) : Overlay(beside: name, files)
+    if let key = overlay.root.pair("include")?.key {
+      files.error(.conflictingKeys, at: key, "an overlay cannot have `include`", hint: "write those parts in this file")
+    }
     let paths = overlay.root.isEmpty ? [start.word(name)] : overlay.root.all("from")
     if paths.isEmpty { files.error(.wrongType, at: overlay.root["from"] ?? start, "`from` names no file") }
     var seen: Set<String> = []

@@ -27,7 +27,7 @@ public final class LoadedGraph: Sendable {
   /// The file's text, as it was read.
   public var text: String { decoded.platform?.storedBundle == nil ? decoded.source.text : storedText }
 
-  /// What runs, sessions and shards store. Unlike `text`, it has nothing of infrastructure files but their model.
+  /// What runs, sessions and shards store. Unlike `text`, it has no citations, and only the model of templates.
   ///
   /// The model is encoded on each call.
   public var storedText: String { String(decoding: Infrastructure.storedBytes(of: decoded), as: UTF8.self) }
@@ -89,6 +89,7 @@ public enum Lab {
     var report = GraphReport(file: loaded.file, name: loaded.name)
     report.checks = [.load]
     report.diagnostics = loaded.diagnostics
+    if case let includes = loaded.includes, !includes.isEmpty { report.includes = includes }
     return report
   }
 }

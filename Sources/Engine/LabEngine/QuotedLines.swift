@@ -18,6 +18,7 @@ package struct QuotedLines {
     var quoted = SourceSpan(
       line: line, column: span.column, endLine: line + span.endLine - span.line, endColumn: span.endColumn, text: text)
     quoted.file = file == source.file ? nil : file
+    quoted.code = source.citations.location(of: span, in: source.line(span.line))
     return quoted
   }
 
@@ -77,11 +78,27 @@ extension LoadedGraph {
     return LoadedGraph(file: file, graph: graph, diagnostics: quoted, decoded: decoded)
   }
 
+  /// The same design, whose spans have these places in the code, one for each citation.
+  package func citing(_ locations: [CodeLocation?]) -> LoadedGraph {
+    guard !locations.isEmpty, locations.count == decoded.source.citations.all.count else { return self }
+    var decoded = decoded
+    decoded.source.citations.locations = locations
+    decoded.sources.source.citations = decoded.source.citations
+    return LoadedGraph(file: file, graph: graph, diagnostics: diagnostics, decoded: decoded)
+  }
+
+  /// The paths of its shared files, as they are to be printed.
+  public var includes: [String] {
+    guard decoded.platform == nil, graph != nil else { return [] }
+    return decoded.source.parts.dropFirst().map { decoded.source.origin(ofLine: $0.firstLine).file }
+  }
+
   /// The names of its files, as `quoting(except:)` takes them.
   package var partNames: [String] { decoded.source.parts.isEmpty ? [""] : decoded.source.parts.map(\.name) }
 
   /// False if a patch in a report would show lines that must not be quoted.
   package var isPatchQuotable: Bool {
-    decoded.source.unquoted.isEmpty || !decoded.source.unquoted.contains(decoded.editable.name ?? partNames[0])
+    decoded.source.unquoted.isEmpty
+      || includes.isEmpty && !decoded.source.unquoted.contains(decoded.editable.name ?? partNames[0])
   }
 }

@@ -38,6 +38,8 @@ extension GraphReport {
       runs <= Self.mostRunsChecked,
       search?.actions ?? 0 <= Self.mostActionsChecked, let rules = options.rules
     else { return }
+    // No edit ends a finding about the cited code.
+    guard !problems.contains(where: { $0.isDrift && $0.severity >= failOn }) else { return }
     guard findings.count(where: { !$0.isSuppressed && $0.severity >= failOn }) <= Self.mostFindings else { return }
     // Edits that make a design with a mistyped name pass would hide the typo.
     guard let graph = loaded.graph, !diagnostics.contains(where: \.isMistypedName) else { return }

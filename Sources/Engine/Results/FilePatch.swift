@@ -1,4 +1,6 @@
-/// A line-based diff of one file.
+import Primitives
+
+/// A line-based diff of one file, or of a design and its shared files.
 public struct FilePatch: Equatable, Codable, Sendable {
   /// A block of consecutive changed lines. Each line includes its line break, if the file has one.
   public struct Hunk: Equatable, Codable, Sendable {
@@ -6,9 +8,18 @@ public struct FilePatch: Equatable, Codable, Sendable {
     public var line: Int
     public var removed: [String] = []
     public var added: [String] = []
+    /// Nil unless the design has shared files.
+    public var part: Part?
   }
 
-  /// The path of the patched file, as shown to the user.
+  /// One file of a design with shared files.
+  public struct Part: Equatable, Codable, Sendable {
+    /// In the design's bundle.
+    public let position: Int
+    public let file: String
+  }
+
+  /// The path of the patched file, or of the first of them, as shown to the user.
   public var file: String
   public var isNewFile: Bool
   /// The blocks of changed lines, in file order.
@@ -36,12 +47,34 @@ public struct FilePatch: Equatable, Codable, Sendable {
     }
   }
 
+  /// Joins the patches of all files of a bundle, in its order.
+  package init(joining patches: [FilePatch]) {
+    (file, isNewFile) = ((patches.first { !$0.hunks.isEmpty } ?? patches[0]).file, false)
+    for (position, patch) in patches.enumerated() {
+      for var hunk in patch.hunks {
+        hunk.part = Part(position: position, file: patch.file)
+        hunks.append(hunk)
+      }
+    }
+  }
+
+  /// One patch for each file that it changes.
+  public var byFile: [FilePatch] {
+    hunks.grouped(by: \.part?.position).map { own in
+      var patch = self
+      (patch.file, patch.hunks) = (own[0].part?.file ?? file, own)
+      return patch
+    }
+  }
+
   /// A part of the diff, in hunks of one line wherever a hunk adds as many as it removes.
   package func filter(_ isIncluded: (Hunk) -> Bool) -> FilePatch {
     var part = self
     part.hunks = hunks.flatMap { hunk in
       guard hunk.removed.count == hunk.added.count else { return [hunk] }
-      return hunk.added.indices.map { Hunk(line: hunk.line + $0, removed: [hunk.removed[$0]], added: [hunk.added[$0]]) }
+      return hunk.added.indices.map {
+        Hunk(line: hunk.line + $0, removed: [hunk.removed[$0]], added: [hunk.added[$0]], part: hunk.part)
+      }
     }.filter(isIncluded)
     return part
   }

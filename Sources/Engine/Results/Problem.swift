@@ -31,6 +31,10 @@ public struct Problem: Sendable {
   public let design: String
   /// True if that design was read from infrastructure files.
   package internal(set) var isImported = false
+  /// True if its place is in a file that the design includes.
+  package internal(set) var isInSharedFile = false
+  /// Of a finding about code that is gone or has changed.
+  public internal(set) var dependences: [Dependence] = []
   /// `HW201`, `DUP`, `OUTCOME`.
   public package(set) var code: String
   public var subject: String
@@ -58,6 +62,10 @@ public struct Problem: Sendable {
   public internal(set) var isFolded = false
 
   public var file: String { span?.file ?? design }
+  /// The file in its fingerprint. A shared file can move, and belongs to several designs.
+  package var identifyingFile: String { isInSharedFile ? design : file }
+  /// True for a finding about the cited code itself. No edit of the design, waiver or baseline ends it.
+  public var isDrift: Bool { code.hasPrefix("HW8") }
   public var isOpen: Bool { suppression == nil && !isRepeat }
   public var isKnown: Bool { suppression == .baseline }
   public var isWaived: Bool { if case .waived = suppression { true } else { false } }

@@ -31,7 +31,12 @@ extension GraphReport {
     if let replay, !replay.holds {
       all.append(Problem(source: .replay(replay), index: 0, design: file, code: "REPLAY", subject: "replay"))
     }
-    for index in all.indices { all[index].isImported = imported != nil }
+    for index in all.indices {
+      all[index].isImported = imported != nil
+      all[index].isInSharedFile = includes?.contains(all[index].file) == true
+      guard let dependences, all[index].isDrift else { continue }
+      all[index].dependences = dependences.filter { $0.place == all[index].subject }
+    }
     return all
   }
 
@@ -193,7 +198,8 @@ extension Report {
       graph.problems.map { problem in
         var problem = problem
         // A patch cannot say that its file has to be created.
-        if problem.isOpen, problem.severity >= failOn, graph.fix?.isNewFile == false { problem.fix = graph.fix }
+        let isFixable = problem.isOpen && problem.severity >= failOn && !problem.isDrift
+        if isFixable, graph.fix?.isNewFile == false { problem.fix = graph.fix }
         problem.isFolded = problem.diagnostic?.isMinor == true && problem.severity < failOn
         return problem
       }

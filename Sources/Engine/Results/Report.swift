@@ -148,6 +148,12 @@ public struct GraphReport: Equatable, Codable, Sendable {
   public var isOnPlatform: Bool?
   /// What was read; nil for a graph file.
   public var imported: ImportSummary?
+  /// The paths of its shared files; nil if it has none.
+  public var includes: [String]?
+  /// One for each citation; nil if it has none, or if the code was not read.
+  public var sources: [CitedSource]?
+  /// Of the places that are gone or have changed.
+  public var dependences: [Dependence]?
   /// True if a part that was not read, or a value that is not deployed, fails the check.
   public var isStrict: Bool?
   /// Identifies the design for a baseline; nil if none is in use.

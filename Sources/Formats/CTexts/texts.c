@@ -35,6 +35,10 @@ const unsigned char *const products_articles = (const unsigned char[]){
 #embed "Files/articles/products.md" suffix(, 0)
 };
 
+const unsigned char *const code_articles = (const unsigned char[]){
+#embed "Files/articles/code.md" suffix(, 0)
+};
+
 const unsigned char *const spans_articles = (const unsigned char[]){
 #embed "Files/articles/spans.md" suffix(, 0)
 };

@@ -39,6 +39,15 @@ extension Item {
     return names
   }
 
+  /// True if a map at any depth has this key.
+  package func hasKey(_ name: String) -> Bool {
+    switch content {
+    case .empty, .faulty, .scalar: false
+    case .list(let elements): elements.contains { $0.hasKey(name) }
+    case .map(let pairs): pairs.contains { $0.name == name || $0.value.hasKey(name) }
+    }
+  }
+
   /// This value with the canonical spellings of `known`. Nil if the two were typed differently, or if a scalar is in
   /// `excluded`.
   package func respelled(like known: Item, excluding excluded: Set<String>) -> Item? {

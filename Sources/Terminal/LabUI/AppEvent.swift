@@ -162,6 +162,8 @@ public indirect enum Command: Equatable, Sendable {
   case export(Export)
   /// The design's file, where this is declared.
   case edit(Edge.End)
+  /// The code that this step cites.
+  case editCode(StepID)
   /// Opens the lab on the design's file as it is now.
   case reload
   case redraw, suspend

@@ -312,7 +312,8 @@ extension AppState {
 
   /// With pending edits, the selection may not be in the file.
   private mutating func openEditor() -> [Command] {
-    unlessEditsAreLost(.edit(whatIf.hasEdits ? .node(NodeID(0)) : selection), "open the editor")
+    if let step = citedStepOfStory { return [.editCode(step)] }
+    return unlessEditsAreLost(.edit(whatIf.hasEdits ? .node(NodeID(0)) : selection), "open the editor")
   }
 
   private static let menus: [Action: @Sendable (AppState) -> Menu] = [

@@ -100,6 +100,7 @@ struct CheckCommand: ParsableCommand {
     report.skipped = found.skipped
     for design in checked.compactMap({ $0 }) {
       var graph = design.report
+      design.drift?.add(to: &graph, rules.options)
       let warning = design.loaded.flatMap { saving.save(failuresIn: &graph, of: $0, engine.run, limit, line) }
       line.erase()
       if let warning { Console.message(warning) }
@@ -129,6 +130,8 @@ struct CheckCommand: ParsableCommand {
   struct Checked: Sendable {
     var report: GraphReport
     var loaded: LoadedGraph?
+    /// Added last, so that it changes neither how far the design is searched nor its advice.
+    var drift: CodeDrift?
     var text: String?
     var isIgnored = false
     @Boxed var part: GraphPart?
@@ -169,10 +172,11 @@ struct CheckCommand: ParsableCommand {
       case .unreadable(let report):
         return Checked(report: report, part: GraphPart(rest: report))
       case .text(let bytes, let file):
-        let loaded = GraphInput.load(bytes, file: file, from: paths[position])
+        var design = ProjectDesign(GraphInput.load(bytes, file: file, from: paths[position]), at: path)
+        let loaded = design.loaded
         let saved = Regressions.runs(beside: paths[position])
         let share = shard.map { Share($0.number, of: $0.count, design: position) } ?? .everything
-        let part = Lab.part(
+        var part = Lab.part(
           of: loaded, options, share, regressions: saved, crew: crews.faults,
           onFindings: observer(of: loaded, on: line),
           earlyStop: earlyStop
@@ -181,6 +185,17 @@ struct CheckCommand: ParsableCommand {
           line.update(status.words, about: "\(file) (\(position + 1) of \(paths.count))")
           return limit.pace(at: status)
         }
+        if part.rest != nil {
+          design.drift.findDependences(in: loaded, options.run) {
+            line.update("\(file): finding what depends on the changed code")
+            return limit.paceOfTraces()
+          }
+        }
+        if shard != nil, var rest = part.rest {
+          design.drift.add(to: &rest, rules.options)
+          part.rest = rest
+        }
+        let drift = shard == nil ? design.drift : nil
         var joining = options
         // A template's violations are located by their traces.
         joining.isTraced = loaded.isImported
@@ -188,12 +203,12 @@ struct CheckCommand: ParsableCommand {
         limit.finish(states: report.search?.states ?? 0)
         if shard == nil {
           known?.markKnown(in: &report)
-          guard budget == nil else { return Checked(report: report, loaded: loaded, awaitsHelp: true) }
+          guard budget == nil else { return Checked(report: report, loaded: loaded, drift: drift, awaitsHelp: true) }
           tryDefaults(&report, of: loaded, known: known, crew: crews.faults, limit, line)
           explain(&report, of: loaded, for: form, limit, line)
         }
         // The graphs of ten thousand files are not held for nothing.
-        guard shard != nil else { return Checked(report: report, loaded: save == nil ? nil : loaded) }
+        guard shard != nil else { return Checked(report: report, loaded: save == nil ? nil : loaded, drift: drift) }
         let isInvalidGraphFile = loaded.graph == nil && Lab.files(inBundle: bytes).isEmpty
         let text = isInvalidGraphFile ? nil : String(decoding: bytes, as: UTF8.self)
         return Checked(report: report, text: text, isIgnored: !loaded.isPatchQuotable, part: part)

@@ -14,6 +14,7 @@ struct LintCommand: ParsableCommand {
         headway lint Graphs
         headway lint checkout.yaml --fail-on warning
         headway lint . --strict                        a repository; fail if a part was not read
+        headway lint designs --confirm                 the designs say what their cited code does
         headway lint checkout.yaml --watch             again whenever the file changes
         headway lint checkout.yaml --rule HW103=error --rule HW309=off
         headway explain HW201                          what a rule requires, and why
@@ -28,6 +29,9 @@ struct LintCommand: ParsableCommand {
     help: ArgumentHelp("Graph files, or folders with graph files below.", valueName: "graph"), completion: .file())
   var paths: [String]
 
+  @Flag(help: "Record that the designs say what their cited code does now, in a NAME.lock beside each file.")
+  var confirm = false
+
   @OptionGroup(title: "What fails") var verdict: VerdictOptions
   @OptionGroup(title: "What fails") var strictness: StrictOption
   @OptionGroup(title: "What fails") var rules: RuleArguments
@@ -38,6 +42,9 @@ struct LintCommand: ParsableCommand {
 
   func run() throws {
     try rules.refuseMistakes()
+    guard !confirm || !watching.watch else {
+      throw CommandFailure(message: "`--watch` would confirm every change of the code unseen", status: 64)
+    }
     try watching.repeating(paths, baseline, isSilent: output.quiet) { _ in try lint() }
   }
 
@@ -53,6 +60,7 @@ struct LintCommand: ParsableCommand {
     report.rulesOff = rules.off
     report.skipped = found.skipped
     let names = FileNames(designs)
+    if confirm { try Confirmation(of: designs).write(isSilent: output.quiet, sparing: files) }
     for path in designs {
       guard Interruption.signal == nil else {
         report.isComplete = false
@@ -61,10 +69,12 @@ struct LintCommand: ParsableCommand {
       switch GraphInput.read(path, among: names) {
       case .unreadable(let unreadable): report.graphs.append(unreadable)
       case .text(let bytes, let file):
-        let loaded = GraphInput.load(bytes, file: file, from: path)
+        let design = ProjectDesign(GraphInput.load(bytes, file: file, from: path), at: path.path)
+        let loaded = design.loaded
         var graph = Lab.lint(loaded, options)
         if !loaded.isImported { graph.untriedDefaults = loaded.untriedDefaults }
         if baseline.isInUse { loaded.identify(in: &graph, options) }
+        design.drift.add(to: &graph, options)
         report.graphs.append(graph)
       }
     }

@@ -99,7 +99,10 @@ struct FixCommand: ParsableCommand {
       throw CommandFailure.cannot(
         "the time ran out, so the numbers may not be those that you saw; repeat it with `--budget \(plan.runs + 1)`")
     }
-    if let chosen { try plan.offers[chosen].write(beside: path) }
+    if let chosen {
+      try plan.offers[chosen].write(beside: path)
+      SharedFileUsers.noteUnchecked(after: plan.offers[chosen].patch, of: path)
+    }
     let linted = Lab.lint(loaded, plan.request.rules)
     try delivery.deliver(
       output.format == .json

@@ -35,7 +35,8 @@ struct InteractiveFix {
       }
     }
     if !draft.titles.isEmpty { try draft.edit.write(beside: path) }
-    let file = draft.titles.isEmpty ? nil : draft.edit.patch.file
+    SharedFileUsers.noteUnchecked(after: draft.edit.patch, of: path)
+    let file = draft.titles.isEmpty ? nil : draft.edit.patch.fileWords
     try Console.output(
       FixPartText.bytes(after: accepted, writtenTo: file, report: report, failOn: plan.request.failOn, style: style))
     let verdict = report.verdict(failOn: plan.request.failOn)

@@ -31,7 +31,7 @@ struct DesignSearch {
         let message = "there is no *.yaml file below this folder that is a design, and no infrastructure file"
         own = [.failure(path: argument, message: message)]
       }
-      designs += (own ?? [.file(path: argument)]).filter { seen.insert(Self.unit(of: $0.path)).inserted }
+      designs += (own ?? Self.designs(named: argument)).filter { seen.insert(Self.unit(of: $0.path)).inserted }
     }
     let named = designs
     designs = workers.map(named.count) { position in
@@ -63,6 +63,14 @@ struct DesignSearch {
       let assembly = GraphPaths.exists(folder + "cdk.out/" + CloudAssembly.manifestName) ? "cdk.out" : nil
       return (template ?? assembly).map { (path, folder + $0) }
     }
+  }
+
+  /// A shared file stands for the designs that include it, as a git hook needs.
+  private static func designs(named path: String) -> [GraphPaths.Resolved] {
+    guard SharedFileUsers.isShared(path) else { return [.file(path: path)] }
+    let users = SharedFileUsers.designs(including: path)
+    // Read alone, it gets the error that says what it is.
+    return (users.isEmpty ? [path] : users).map { .file(path: $0) }
   }
 
   /// True if something below a folder is checked under another argument, or is reported as skipped.

@@ -67,8 +67,10 @@ struct FileWatch {
     let known = Dictionary(before) { first, _ in first }
     let search = DesignSearch(arguments)
     let designs = search.designs.map { ($0.path, $0.found) }
-    files = designs.map { [$0] + ($1?.parts ?? []) } + search.scan.skipped.map { [$0.path] }
-    let paths = arguments + search.scan.visited + designs.flatMap { $1?.dependencies ?? [] }
+    // Which files a graph file includes and cites depends on it and on its shared files.
+    let parts = designs.map { $1?.parts ?? ProjectDesign(at: $0)?.files.dropFirst().map(GraphPaths.relative) ?? [] }
+    files = zip(designs, parts).map { [$0.0] + $1 } + search.scan.skipped.map { [$0.path] }
+    let paths = arguments + search.scan.visited + zip(designs, parts).flatMap { $0.1?.dependencies ?? [$0.0] + $1 }
     surroundings = paths.withoutRepeats.map { ($0, known[$0] ?? Self.stamp(of: $0, withRuns: false)) }
   }
 

@@ -10,13 +10,13 @@ extension DesignEdit {
   /// - Parameter design: the path of the design, as the user gave it.
   func write(beside design: String) throws(CommandFailure) {
     if before == nil { try Fix.refuseForeignOverlay(beside: design) }
-    try Self.replace(before, with: after, at: path(beside: design))
+    try Self.replaceFiles(before, with: after, at: path(beside: design))
   }
 
   /// Restores the file, or removes one that the edit created, if it still has the text that the edit wrote.
   func revert(beside design: String) throws(CommandFailure) {
     let path = path(beside: design)
-    if let before { return try Self.replace(after, with: before, at: path) }
+    if let before { return try Self.replaceFiles(after, with: before, at: path) }
     guard (try? InputFile.read(path, limit: GraphInput.sizeLimit)) == after else {
       throw .cannot("'\(path)' was changed meanwhile, so it was not removed")
     }
@@ -24,6 +24,18 @@ extension DesignEdit {
   }
 
   private func path(beside design: String) -> String { fileName.map { GraphPaths.folder(of: design) + $0 } ?? design }
+
+  /// Of a design with shared files, it writes those that differ, and none unless all of them are as they were.
+  private static func replaceFiles(_ before: [UInt8]?, with after: [UInt8], at path: String) throws(CommandFailure) {
+    let paths = Lab.files(inBundle: after).map { GraphPaths.folder(of: path) + $0 }
+    guard let before, !paths.isEmpty else { return try replace(before, with: after, at: path) }
+    let edits = zip(paths, zip(Lab.contents(inBundle: before), Lab.contents(inBundle: after))).filter { $1.0 != $1.1 }
+    for (path, texts) in edits
+    where (try? InputFile.read(path, limit: GraphInput.sizeLimit))?.withoutByteOrderMark != texts.0 {
+      throw .cannot("'\(path)' was changed meanwhile, so nothing was written")
+    }
+    for (path, texts) in edits { try replace(texts.0, with: texts.1, at: path) }
+  }
 
   private static func replace(_ before: [UInt8]?, with after: [UInt8], at path: String) throws(CommandFailure) {
     let now = try? InputFile.read(path, limit: GraphInput.sizeLimit)

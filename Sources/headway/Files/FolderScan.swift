@@ -43,6 +43,7 @@ struct FolderScan {
     load(those(.stateMachine))
     let stacks = those(.template).compactMap { GraphPaths.real($0.path) } + covered.sorted()
     for file in all { add(file, stacks: stacks) }
+    skipUnused(those(.shared), by: those(.design))
     let read = covered.union(seen)
     ignored.removeAll { read.contains(GraphPaths.place(of: $0)) }
     skipped.removeAll { covered.contains(GraphPaths.place(of: $0.path)) }
@@ -111,7 +112,17 @@ struct FolderScan {
       if let folder, stacks.contains(where: { $0.hasPrefix(folder + "/") }) { return }
       let reason = "the CDK application has no stacks in `\(output)`"
       skipped.append(SkippedInput(path: file.path, reason: reason, hint: "run `cdk synth` first"))
-    case .overlay, .template, .stateMachine, .terraformSource, .terraformPlan, .cdkAssembly, .other: break
+    case .overlay, .shared, .template, .stateMachine, .terraformSource, .terraformPlan, .cdkAssembly, .other: break
+    }
+  }
+
+  /// A design that says `shared: true` by mistake must not pass unseen.
+  private mutating func skipUnused(_ shared: [Candidate], by designs: [Candidate]) {
+    guard !shared.isEmpty else { return }
+    let included = Set(designs.flatMap { SharedFileUsers.files(includedBy: $0.path) })
+    skipped += shared.filter { !included.contains(GraphPaths.real($0.path) ?? "") }.map {
+      SkippedInput(
+        path: $0.path, reason: "it is shared, and no design here includes it", hint: "name it to check its designs")
     }
   }
 

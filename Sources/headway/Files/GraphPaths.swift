@@ -100,7 +100,7 @@ enum GraphPaths {
   /// Every `*.yaml` and every template below a folder, in path order; what cannot be looked into is left out.
   static func designs(below folder: String, listing: Listing = entries) -> [String] {
     FolderWalk(folder, listing: listing).files.filter { path in
-      if path.hasSuffix(".yaml") { return true }
+      if path.hasSuffix(".yaml") { return !SharedFileUsers.isShared(path) }
       guard path.hasSuffix(".yml") || path.hasSuffix(".template.json") else { return false }
       return (try? InputKind(named: name(of: path)) { try InputFile.read(path, limit: GraphInput.sizeLimit) })
         == .template

@@ -2,7 +2,7 @@ import Checking
 import LabEngine
 import Results
 
-/// The folder of an infrastructure file or its overlay file. Loading the design reads nothing outside its repository.
+/// The folder of a design of several files. Loading the design reads nothing outside its repository.
 struct TemplateFolder {
   private let path: String
   private let folder: String
@@ -16,6 +16,7 @@ struct TemplateFolder {
 
   /// The file and all files that it references, as one text for `Lab.load`; nil for a standalone graph file.
   func bundle(_ bytes: [UInt8], withOverlay: Bool = true) -> [UInt8]? {
+    if let shared = Project(around: path).bundle(bytes, named: GraphPaths.name(of: path)) { return shared }
     let repository = Repository(around: folder, scanned: scanned)
     return Lab.bundle(
       bytes, named: GraphPaths.name(of: path), withOverlay: withOverlay, read: repository.read, list: repository.list)
@@ -39,7 +40,9 @@ struct TemplateFolder {
   func load() throws(CommandFailure) -> LoadedGraph? {
     guard let bytes = bundle(withOverlay: false) else { return nil }
     let loaded = Lab.load(bytes, file: GraphPaths.shown(path))
-    guard let mistake = loaded.diagnostics.first(where: { $0.severity == .error }) else { return loaded }
+    guard let mistake = loaded.diagnostics.first(where: { $0.severity == .error }) else {
+      return loaded.isImported ? loaded : nil
+    }
     let place = "\(mistake.span.file ?? loaded.file):\(mistake.span.line):\(mistake.span.column)"
     throw .cannot("\(place): \(mistake.message)" + (mistake.hint.map { "; \($0)" } ?? ""))
   }
@@ -49,7 +52,7 @@ struct TemplateFolder {
     bundle(withOverlay: withOverlay).map(Lab.files(inBundle:))?.dropFirst().map { folder + $0 } ?? []
   }
 
-  private func bundle(withOverlay: Bool) -> [UInt8]? {
+  func bundle(withOverlay: Bool = true) -> [UInt8]? {
     (try? InputFile.read(path, limit: GraphInput.sizeLimit)).flatMap { bundle($0, withOverlay: withOverlay) }
   }
 }

@@ -29,6 +29,8 @@ struct DesignFile {
   private var writtenAt: Int64?
   private(set) var watch: FolderWatch?
 
+  static let unchanged = "the file has not changed"
+
   /// An editor may write in several goes, and half a file can be a valid design.
   private static let quietMilliseconds = 60
 
@@ -81,7 +83,7 @@ struct DesignFile {
     case .text(let bytes, let file):
       let changed = GraphInput.load(bytes, file: file, from: .file(path: path))
       // What counts is the design that runs, not what the file was a moment ago.
-      if changed.text == loaded.text { return .stay("the file has not changed") }
+      if changed.text == loaded.text { return .stay(Self.unchanged) }
       guard changed.graph == nil else { return .changed(changed) }
       return .broken(Array(Lab.report(on: changed).problems.filter { $0.severity == .error }.prefix(20)))
     }

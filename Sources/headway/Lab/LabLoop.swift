@@ -249,7 +249,8 @@ final class LabLoop {
     case .use(let theme): return terminal.use(theme.palette)
     case .copy(let text): return copy(text)
     case .copyRun: return copyRun()
-    case .edit(let place): return edit(place)
+    case .edit(let place): return edit { $0.edit(place, on: terminal) }
+    case .editCode(let step): return edit { $0.editCode(of: step, on: terminal) }
     case .reload:
       if let file { goOn(with: file.read()) }
       return
@@ -351,9 +352,9 @@ final class LabLoop {
     handle(.failed("sent to the terminal's clipboard: \(text.count) characters"))
   }
 
-  private func edit(_ place: Edge.End) {
+  private func edit(_ open: (SourceEditor) -> DesignFile.Finding) {
     guard let file else { return }
-    goOn(with: SourceEditor(file: file).edit(place, on: terminal))
+    goOn(with: open(SourceEditor(file: file)))
     // Whatever the other program left, and whatever size the terminal has now.
     handle(.input(.resized(width: terminal.width, height: terminal.height)))
     terminal.setMouse(state.isMouseOn)
@@ -399,7 +400,7 @@ final class LabLoop {
       handle(.busy(""))
     case .go, .intervene, .plan, .listOffers, .startScenario, .start, .switchBranch, .show, .toggleBookmark,
       .renameBranch, .deleteBranch, .compare, .watch, .lesson, .undo, .redo, .setMouse, .use, .copy, .copyRun,
-      .compareBranches, .edit, .reload, .saveSettings, .redraw, .suspend, .quit, .interrupt, .change,
+      .compareBranches, .edit, .editCode, .reload, .saveSettings, .redraw, .suspend, .quit, .interrupt, .change,
       .showScenario, .showWitness, .showRun, .crash, .keepLastFault, .fixProblem, .compareWithFile, .decide, .playCell,
       .toggleRule, .findFix, .rewindToBreak, .answer:
       preconditionFailure("this is done at once")

@@ -1,8 +1,10 @@
 import Checking
 import Curses
+import Primitives
 import ProgressGraph
+import Results
 
-/// Opens the design of a lab in the person's editor, at the line of what is selected.
+/// Opens the design of a lab or its cited code in the person's editor, at the line of what is selected.
 struct SourceEditor {
   /// The person's own, with whatever options it has.
   static var name: String { Console.environment("VISUAL") ?? Console.environment("EDITOR") ?? "vi" }
@@ -10,9 +12,24 @@ struct SourceEditor {
   let file: DesignFile
 
   func edit(_ place: Edge.End, on terminal: Terminal) -> DesignFile.Finding {
-    let editor = Self.name
     let path = file.loaded.part(with: place).map { GraphPaths.folder(of: file.path) + $0 } ?? file.path
-    guard let status = terminal.lend(to: Self.command(editor, path, line: file.loaded.line(of: place))) else {
+    return open(path, line: file.loaded.line(of: place), on: terminal)
+  }
+
+  func editCode(of step: StepID, on terminal: Terminal) -> DesignFile.Finding {
+    guard let code = ProjectDesign(file.loaded, at: file.path).loaded.codeLocation(of: step) else {
+      return .stay("the cited code was not found; `headway lint` says why")
+    }
+    // The path comes from the design, and must not be taken for an option.
+    let finding = open("./" + code.file, line: code.line, on: terminal)
+    return if case .stay(DesignFile.unchanged) = finding {
+      .stay("`headway check` compares the code with the design")
+    } else { finding }
+  }
+
+  private func open(_ path: String, line: Int, on terminal: Terminal) -> DesignFile.Finding {
+    let editor = Self.name
+    guard let status = terminal.lend(to: Self.command(editor, path, line: line)) else {
       return .stay("cannot start '\(editor)'")
     }
     // The shell's own way to say that there is no such program.

@@ -84,6 +84,10 @@ public enum DiagnosticCode: String, CaseIterable, Sendable {
   case journalledStream = "HW041"
   /// A table as a trigger.
   case tableTrigger = "HW042"
+  /// A `source` or an `include` whose path leaves the project.
+  case outsideProject = "HW043"
+  /// An included file that does not say `shared: true`.
+  case notShared = "HW044"
 
   /// A node that nothing triggers (warning).
   case untriggeredNode = "HW050"

@@ -46,6 +46,7 @@ extension Tables {
     .init(
       "compat", .word("none", "backward", "forward", "full"), "How the schema may change.",
       default: "`backward` with a `schema`", in: .derived(\Channel.compatibility)),
+    source,
   ]
 
   private static func kind(_ word: String) -> Table.Key {

@@ -316,7 +316,7 @@ struct EverydayWords: Sendable {
     .init("replicas pods workers desired_count min_replicas", "instances"),
     .init("threads parallelism reserved_concurrency", "concurrency"),
     .init(
-      "consume consumes subscribe subscribes subscribes_to listens listens_to source input queue task_queue topic on triggers",
+      "consume consumes subscribe subscribes subscribes_to listens listens_to input queue task_queue topic on triggers",
       "trigger"),
     .init("schedule cron every", "trigger", timerAdvice),
     .init("methods endpoints routes operations rpcs", "handlers"),

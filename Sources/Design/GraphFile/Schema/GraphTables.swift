@@ -5,12 +5,20 @@ enum Tables {
   static let many = 1...1_000_000
   static let small = 1...9
 
+  static let source = Table.Key(
+    "source", .oneOrMore([.text]), "The code behind it: `PATH`, `PATH#SYMBOL`, or either followed by `: TEXT`.",
+    details: "See [citing code](graph-file.md#citing-code).")
+
   static let graph = Table(
     "a graph",
     [
       .init("headway", .count(1...Int.max), "The version of the format.", default: "`1`"),
       .init("name", .text, "The name of the system.", default: "the file's name"),
       .init("summary", .text, "One line for the gallery."),
+      .init(
+        "include", .oneOrMore([.text]), "Shared files, whose parts join the design.",
+        details: "Paths start at the design's folder. See [shared files](graph-file.md#shared-files)."),
+      .init("shared", .flag, "Makes it a file for `include`, which is no design of its own.", default: "`false`"),
       .init("nodes", .names(.node, .table(node), minimum: 1), required: true, "What does the work."),
       .init(
         "channels", .names(.other, channel, minimum: 0), "Queues, topics and tables between the nodes.",

@@ -103,7 +103,7 @@ package enum KeyIndex {
     return (first.1.key.summary, paragraphs.withoutRepeats)
   }
 
-  private static func withoutLinks(_ markdown: String) -> String {
+  static func withoutLinks(_ markdown: String) -> String {
     markdown.replacing(/\[([^\[\]]+)\]\(([^)]+)\)/) { "\($0.1) (docs/\($0.2))" }
   }
 

@@ -5,7 +5,9 @@ extension GraphReader {
   /// Leaves out logs, budgets and the faults of scenarios, which a design derived from code does not need.
   package static func keyReference() -> String {
     let steps = StepTables.steps.tables.map(\.table)
-    let topLevel = ["name", "summary", "nodes", "channels", "rows", "workflow", "expect", "max_outage", "allow"]
+    let topLevel = [
+      "name", "summary", "include", "shared", "nodes", "channels", "rows", "workflow", "expect", "max_outage", "allow",
+    ]
     let sections = [
       section("Top level", topLevel.compactMap(Tables.graph.key)),
       section("A node", Tables.node.keys),

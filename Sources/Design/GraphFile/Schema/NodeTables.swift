@@ -20,7 +20,8 @@ extension Tables {
       details: "See [triggers](graph-file.md#triggers)."),
     .init("do", .steps, "The steps of the single handler."),
     .init(
-      "handlers", .names(.other, .steps, minimum: 1), "Steps by channel, method, signal, timer or `on boot`.",
+      "handlers", .names(.other, .mixed(scalar: nil, list: .steps, map: .table(citedHandler)), minimum: 1),
+      "Steps by channel, method, signal, timer or `on boot`.",
       details: "A node has `do` or `handlers`; an external may have neither."),
     .init(
       "work", .word(of: WorkControl.self), "How the work is made safe to repeat.", default: "`none`",
@@ -145,7 +146,15 @@ extension Tables {
     .init(
       "availability", .percentage, "The share of time that it is up, for the coupling metrics.",
       default: "`99.9%`; an external: `99.5%`", in: .stored(\Node.availability)),
+    source,
   ]
+
+  static let citedHandler = Table(
+    "a handler with a source",
+    [
+      .init("source", source.shape, required: true, source.summary, details: source.details),
+      .init("do", .steps, required: true, "The steps of the handler."),
+    ])
 
   private static let lock = Table(
     "a lock",

@@ -27,7 +27,7 @@ struct Respelling {
     case .list(let element, _, _): item.elements == nil ? item : item.mapChildren { self.item($0, element) }
     case .names(_, let value, _): item.mapValues { self.item($1, value) }
     case .table(let table): item.mapValues { self.item($1, table.key($0)?.shape) }
-    case .variants(let variants): self.item(item, table(of: item, among: variants).map(Shape.table))
+    case .variants(let variants): self.item(item, Self.table(of: item, among: variants).map(Shape.table))
     case .mixed(let forms, let list, let map):
       self.item(item, item.pairs != nil ? map : item.elements != nil ? list : forms.map(Shape.scalar))
     case .step: self.item(item, .variants(StepTables.steps))
@@ -35,7 +35,7 @@ struct Respelling {
     }
   }
 
-  private func table(of item: Item, among variants: Variants) -> Table? {
+  static func table(of item: Item, among variants: Variants) -> Table? {
     switch variants.discriminator {
     case .presence:
       guard let pairs = item.pairs, !pairs.isEmpty else { return nil }

@@ -37,6 +37,7 @@ enum RowTables {
         "expires", .duration, "After this long without a write, it is back at `initial`.",
         details: "A stream job measures it by the append times of its records. See [expiry](rows.md#expiry).",
         in: .derived(\DeclaredRow.expires)),
+      Tables.source,
     ])
 
   // MARK: Steps

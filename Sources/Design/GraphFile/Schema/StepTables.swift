@@ -176,6 +176,7 @@ enum StepTables {
       in: .computed { (step: Step) in
         if case .choose(let choose) = step.verb { choose.isRecorded } else { Optional(step.isRecorded) }
       }),
+    Tables.source,
   ]
 
   /// Of a wait, and of a node for all its waits.

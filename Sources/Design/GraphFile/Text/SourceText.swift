@@ -24,6 +24,7 @@ public struct SourceText: Sendable {
   package var unquoted: Set<String> = []
   /// The spans of values by their places, for a design that was stored without its text. For lookup only.
   package var storedSpans: [Place: SourceSpan] = [:]
+  package var citations = Citations()
   /// Byte offset of each line's first byte. Never empty.
   private let lineStarts: [Int]
   private let isAscii: Bool

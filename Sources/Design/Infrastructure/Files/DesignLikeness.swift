@@ -11,7 +11,7 @@ struct DesignLikeness {
     "nodes", "channels", "scenarios", "expect", "budgets", "horizon", "max_outage", "headway",
   ]
   private static let commonKeys = [
-    "name", "summary", "from", "parameters", "logs", "workflow", "network", "allow", "spans",
+    "name", "summary", "from", "parameters", "logs", "workflow", "network", "allow", "spans", "include",
   ]
   private static let foreignKeys = ["apiVersion", "openapi", "swagger", "asyncapi"]
   /// Words that are one typo away from a key, but are usually meant.
@@ -73,6 +73,8 @@ struct DesignLikeness {
     if known.contains("nodes"), Self.nodeWords.contains(where: text.contains) { return true }
     guard !isForeign else { return false }
     let ownCount = Self.ownKeys.count(where: known.contains)
+    // All its nodes may be shared.
+    if unknownCount == 0, known.contains("include"), ownCount > 0 || known.contains("workflow") { return true }
     if unknownCount == 0, known.contains("nodes") || known.contains("headway") { return true }
     if unknownCount == 0, known.contains("name"), ownCount > 0 || known.contains("allow") { return true }
     if ownCount > 1, known.count > unknownCount { return true }

@@ -5,6 +5,8 @@ import GraphFile
 /// with a syntax error too.
 public enum InputKind: Equatable, Sendable {
   case design, overlay
+  /// A file for `include`.
+  case shared
   /// CloudFormation, SAM, or a `serverless.yml` for any cloud.
   case template
   case stateMachine, terraformSource, terraformPlan
@@ -76,6 +78,8 @@ public enum InputKind: Equatable, Sendable {
     if Self.generatorEndings.contains(where: name.hasSuffix) {
       let isRead = [.template, .stateMachine].contains(kind)
       self = isRead ? .unsupported(reason: "Jinja is not rendered", hint: "check the rendered file") : .other
+    } else if kind == .other, keys.contains("shared"), SharedFiles.isShared(bytes) {
+      self = .shared
     } else if name == Infrastructure.overlayName, kind == .other {
       self = keys.contains("from") ? .overlay : .design
     } else if name == "cdk.json", keys.contains("app") {

@@ -1,11 +1,11 @@
 import Documents
 package import GraphFile
 
-/// The only file of a design that Headway may edit: the graph file, or the overlay of an imported design.
+/// What Headway may edit of a design: the graph file with its shared files, or the overlay of an imported design.
 package struct EditableFile: Equatable, Sendable {
   /// The path relative to the design's folder; nil for the file that the user named.
   package let name: String?
-  /// The file's content, or the initial content of an overlay that does not exist yet.
+  /// The file's content, a bundle if it has shared files, or the initial content of an overlay that does not exist yet.
   package let bytes: [UInt8]
   package let exists: Bool
 }
@@ -13,7 +13,7 @@ package struct EditableFile: Equatable, Sendable {
 extension Decoded {
   package var editable: EditableFile {
     if platform?.storedBundle != nil { return storedOverlay }
-    guard let bundle = FileBundle(source.bytes) else {
+    guard platform != nil, let bundle = FileBundle(source.bytes) else {
       return EditableFile(name: nil, bytes: source.bytes, exists: true)
     }
     let first = bundle.files[0]

@@ -140,7 +140,7 @@ struct BlameSites {
   private func step(of finding: Diagnostic) -> StepID? {
     let steps = index.node(named: finding.subject).map { graph[$0].handlers.flatMap(index.steps(of:)) } ?? []
     func marked(among steps: [StepID]) -> StepID? {
-      let starts = steps.map { (step: $0, span: loaded.decoded.sources.span(of: $0)) }
+      let starts = steps.map { (step: $0, span: span(of: $0)) }.filter { $0.span.file == finding.span.file }
       return starts.filter { $0.span.line == finding.span.line && $0.span.column <= finding.span.column }
         .max { $0.span.column < $1.span.column }?.step
     }

@@ -64,7 +64,7 @@ package struct ReportEntry: Sendable {
       let isShown = problem.code == lead.code && runs.contains { $0.span.line == span.line }
       return isShown ? nil : (span, problem)
     }
-    let distinct = (runs + findings).grouped { [$0.span.line, $0.span.column] }.map { $0[0] }
+    let distinct = (runs + findings).grouped { "\($0.span.file ?? ""):\($0.span.line):\($0.span.column)" }.map { $0[0] }
     return distinct.filter { $0.span != lead.span }.sorted { $0.span < $1.span }
   }
 

@@ -28,7 +28,9 @@ extension Lab {
     var lines = QuotedLines(source: loaded.decoded.source)
     let found = report.setAsideExempt(RuleBook.judge(graph, options, keepingExempt: true))
     let findings = found.map { Diagnostic($0, loaded.decoded.sources, quoting: &lines) }
-    report.findings += findings.sorted(by: { $0.stands(before: $1) })
+    // Another design may need the waiver of a shared file.
+    let own = findings.filter { $0.code != RuleBook.unusedWaiverCode || $0.span.file == nil }
+    report.findings += own.sorted(by: { $0.stands(before: $1) })
   }
 
   /// Steps under `scan` and `is` are off the main path, so by default a check does not notice that one is skipped.

@@ -36,6 +36,11 @@ extension Lab {
 
   /// The file paths in a bundle (an infrastructure file packed with the files it references), the main file first.
   public static func files(inBundle bytes: [UInt8]) -> [String] { Infrastructure.files(inBundle: bytes) }
+
+  /// Their contents, in the same order; empty for a text that is no bundle.
+  public static func contents(inBundle bytes: [UInt8]) -> [[UInt8]] {
+    Infrastructure.unbundle(bytes)?.map(\.bytes) ?? []
+  }
 }
 
 extension LoadedGraph {

@@ -11,7 +11,7 @@ import Text
 public struct DesignEdit: Equatable, Sendable {
   /// The edited file, relative to the design's folder; nil for the design's own file.
   public let fileName: String?
-  /// The file's bytes without a byte order mark; nil if the edit creates the file.
+  /// The file's bytes without a byte order mark, or their bundle with shared files; nil if the edit creates the file.
   public let before: [UInt8]?
   public let after: [UInt8]
   public let patch: FilePatch

@@ -7,13 +7,17 @@ extension Draft {
   /// The operations that make the design valid again after these, one for each error of loading it.
   ///
   /// - Parameter repair: the operation against an error at this spot of this text; nil if there is none.
-  func repairs(after operations: [Change.Operation], by repair: (YamlText.Spot, YamlText) -> Change.Operation?)
+  func repairs(after operations: [Change.Operation], by repair: (YamlText.Spot, DesignText) -> Change.Operation?)
     -> [Change.Operation]
   {
     var (next, repairs) = (editing(operations), [Change.Operation]())
     while let draft = next {
       let errors = draft.load().diagnostics.filter { $0.severity == .error }
-      let spots = draft.text.spots(at: errors.map { Place(line: UInt32($0.span.line), column: UInt32($0.span.column)) })
+      let spots = draft.text.spots(
+        at: errors.map(\.span).map { span in
+          let file = span.file.flatMap(loaded.includes.firstIndex).map { $0 + 1 } ?? 0
+          return (file, Place(line: UInt32(span.line), column: UInt32(span.column)))
+        })
       guard let operation = spots.compactMap({ repair($0, draft.text) }).first else { break }
       repairs.append(operation)
       next = draft.editing([operation]).flatMap { $0.key == draft.key ? nil : $0 }

@@ -1,10 +1,10 @@
 import Documents
 import GraphFile
 import Infrastructure
-import LabEngine
+package import LabEngine
 import Primitives
 import ProgressGraph
-import Results
+package import Results
 
 /// A design with some edits applied to its text. Invariant: the text is a valid design.
 struct Draft: Sendable {
@@ -14,13 +14,13 @@ struct Draft: Sendable {
   private(set) var moves: [MovedSteps] = []
   /// The file that the edits apply to, as it was before any edit.
   let file: EditableFile
-  private(set) var text: YamlText
+  private(set) var text: DesignText
   private let parsed = ParsedTexts()
 
   /// Starts an editable copy of a design; nil if the design has errors or its YAML text cannot be edited.
   init?(_ loaded: LoadedGraph) {
     file = loaded.decoded.editable
-    guard let graph = loaded.graph, let text = try? YamlText(file.bytes) else { return nil }
+    guard let graph = loaded.graph, let text = try? DesignText(file.bytes) else { return nil }
     (self.loaded, self.graph, self.text) = (loaded, graph, text)
   }
 
@@ -29,6 +29,7 @@ struct Draft: Sendable {
   var key: YamlText.Key { text.key }
   var size: Int { changes.reduce(0) { $0 + $1.size } }
   var patch: FilePatch {
+    guard graph.isOnPlatform else { return loaded.patch(from: file.bytes, to: bytes) }
     let folder = loaded.file.lastIndex(of: "/").map { String(loaded.file[...$0]) } ?? ""
     return FilePatch(
       file: file.name.map { folder + $0 } ?? loaded.file, from: file.exists ? file.bytes : nil, to: bytes)
@@ -63,7 +64,7 @@ struct Draft: Sendable {
 
   /// Returns the design with this text; nil if that has errors.
   func replacingText(by bytes: [UInt8]) -> Draft? {
-    guard String(validating: bytes, as: UTF8.self) != nil, let text = try? YamlText(bytes) else { return nil }
+    guard String(validating: bytes, as: UTF8.self) != nil, let text = try? DesignText(bytes) else { return nil }
     var next = self
     next.text = text
     return next.reloaded
@@ -72,15 +73,20 @@ struct Draft: Sendable {
   /// The draft with its text edited, but not yet loaded; nil if an operation has no target.
   func editing(_ operations: [Change.Operation]) -> Draft? {
     var next = self
+    if text.onlyFile == nil { next.text.placeNewParts(beside: operations.compactMap { path(of: $0) }) }
     return operations.allSatisfy { (try? next.perform($0)) != nil } ? next : nil
   }
 
   func load() -> LoadedGraph {
     parsed.design(for: key) {
       let edited =
-        graph.isOnPlatform
-        ? Lab.load(loaded.decoded.text(replacing: file, by: bytes), file: loaded.file)
-        : Lab.load(GraphReader.decode(text, editOf: loaded.decoded), file: loaded.file)
+        if graph.isOnPlatform {
+          Lab.load(loaded.decoded.text(replacing: file, by: bytes), file: loaded.file)
+        } else if let only = text.onlyFile {
+          Lab.load(GraphReader.decode(only, editOf: loaded.decoded), file: loaded.file)
+        } else {
+          Lab.load(bytes, file: loaded.file)
+        }
       return edited.quoting(except: loaded.decoded.source.unquoted)
     }
   }
@@ -146,6 +152,20 @@ struct Draft: Sendable {
     }
   }
 
+  /// Where an operation begins; nil if it has no target.
+  private func path(of operation: Change.Operation) -> [String]? {
+    var copy = self
+    return switch operation {
+    case .set(let part, let key, _), .remove(let part, let key), .append(let part, let key, _),
+      .rename(let part, let key, _), .annotate(let part, let key, _, _):
+      (try? copy.open(part)).map { $0 + [key] }
+    case .replace(let part, _, _, _), .group(let part, _), .move(let part, _), .insert(_, let part):
+      try? copy.open(part)
+    case .handOff(let handoff): try? copy.open(handoff.first)
+    case .nameHandler(let node, _): ["nodes", node, "do"]
+    }
+  }
+
   /// Returns the YAML key path of a design part, after expanding an implied or shorthand part so that it can take keys.
   private mutating func open(_ part: Change.Part) throws(NoPlace) -> [String] {
     switch part {
@@ -191,5 +211,16 @@ extension Change {
   /// A comment on a key counts as part of it.
   var onlySetsKeys: Bool {
     operations.allSatisfy { if case .set = $0 { true } else if case .annotate = $0 { true } else { false } }
+  }
+}
+
+extension LoadedGraph {
+  /// The difference between two texts of this graph file, or of its bundle with the shared files.
+  package func patch(from old: [UInt8], to new: [UInt8]) -> FilePatch {
+    guard let before = Infrastructure.unbundle(old), let after = Infrastructure.unbundle(new) else {
+      return FilePatch(file: file, from: old, to: new)
+    }
+    return FilePatch(
+      joining: zip([file] + includes, zip(before, after)).map { FilePatch(file: $0, from: $1.0.bytes, to: $1.1.bytes) })
   }
 }

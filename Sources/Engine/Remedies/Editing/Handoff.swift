@@ -23,7 +23,7 @@ struct Handoff: Hashable, Sendable {
   /// Edits the text of a design, with the faults and expectations that name the moved steps.
   ///
   /// - Parameter load: gives the graph of a text, or nil if that has errors.
-  func apply(to text: inout YamlText, of graph: Graph, load: (YamlText) -> Graph?) throws(NoPlace) -> MovedSteps {
+  func apply(to text: inout DesignText, of graph: Graph, load: (DesignText) -> Graph?) throws(NoPlace) -> MovedSteps {
     guard let first = graph.step(first), let last = graph.step(last), graph.channel(named: queue) == nil else {
       throw NoPlace()
     }

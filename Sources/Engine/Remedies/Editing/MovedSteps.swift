@@ -36,7 +36,7 @@ struct MovedSteps: Sendable {
   }
 
   /// Rewrites the fault at this path, if it names a moved step or the link of a moved call.
-  func updateFault(at path: [String], in text: inout YamlText) throws(NoPlace) {
+  func updateFault(at path: [String], in text: inout DesignText) throws(NoPlace) {
     let old = (text[path]?.pairs ?? []).map { pair in
       NamedFault.Entry(pair.name, pair.value.text.map { [$0] } ?? pair.value.children.compactMap(\.text))
     }

@@ -117,7 +117,7 @@ extension DesignEditor {
   }
 }
 
-extension YamlText {
+extension DesignText {
   /// The path of an entry or, if that is the only one of its list or map, of that. An empty list such as `once: []`
   /// would turn a default off.
   ///

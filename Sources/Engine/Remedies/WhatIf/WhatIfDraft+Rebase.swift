@@ -6,14 +6,29 @@ extension WhatIfDraft {
   /// The text of a changed file with these edits too. Nil if both change the same lines, or the result has errors.
   public func rebased(onto changed: LoadedGraph) -> [UInt8]? {
     guard let theirs = WhatIfDraft(changed) else { return nil }
-    let base = draft.file.bytes.lines
-    let own = Replacement.all(from: base, to: bytes.lines)
-    let others = Replacement.all(from: base, to: theirs.bytes.lines).filter { !own.contains($0) }
+    var merged = Self.merge(bytes, theirs.bytes, base: draft.file.bytes)
+    if let base = Infrastructure.unbundle(draft.file.bytes), let own = Infrastructure.unbundle(bytes),
+      var files = Infrastructure.unbundle(theirs.bytes), files.map(\.name) == base.map(\.name)
+    {
+      for position in files.indices {
+        guard let text = Self.merge(own[position].bytes, files[position].bytes, base: base[position].bytes) else {
+          return nil
+        }
+        files[position].bytes = text
+      }
+      merged = Infrastructure.bundle(files)
+    }
+    return merged.flatMap { theirs.adopting(text: $0, "")?.bytes }
+  }
+
+  private static func merge(_ ours: [UInt8], _ theirs: [UInt8], base: [UInt8]) -> [UInt8]? {
+    let own = Replacement.all(from: base.lines, to: ours.lines)
+    let others = Replacement.all(from: base.lines, to: theirs.lines).filter { !own.contains($0) }
     let all = (others + own).sorted { ($0.old.lowerBound, $0.old.upperBound) < ($1.old.lowerBound, $1.old.upperBound) }
     guard zip(all, all.dropFirst()).allSatisfy({ $0.old.upperBound <= $1.old.lowerBound }) else { return nil }
-    var merged = base
+    var merged = base.lines
     for replacement in all.reversed() { merged.replaceSubrange(replacement.old, with: replacement.new) }
-    return theirs.adopting(text: Array(merged.joined(separator: [UInt8(ascii: "\n")])), "")?.bytes
+    return Array(merged.joined(separator: [UInt8(ascii: "\n")]))
   }
 }
 

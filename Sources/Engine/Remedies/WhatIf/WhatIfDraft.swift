@@ -12,7 +12,7 @@ public struct WhatIfDraft: Sendable {
   public private(set) var titles: [String] = []
   /// The node or channel that the last edit added or renamed.
   public private(set) var newName: String?
-  private let original: YamlText
+  private let original: DesignText
 
   /// Nil if the design has errors, or its text cannot be edited.
   public init?(_ loaded: LoadedGraph) {
@@ -34,8 +34,8 @@ public struct WhatIfDraft: Sendable {
   /// The nodes and channels whose entries in the file differ from the original.
   public var editedNames: [String] {
     ["nodes", "channels"].flatMap { section in
-      let old = original[[section]]?.valuesByKey ?? [:]
-      return (draft.text[[section]]?.pairs ?? []).filter { old[$0.name].map { YamlValue($0) } != YamlValue($0.value) }
+      let old = Set(original.entries(of: section).map { YamlValue.Entry(key: $0.name, value: YamlValue($0.value)) })
+      return draft.text.entries(of: section).filter { !old.contains(.init(key: $0.name, value: YamlValue($0.value))) }
     }.map(\.name)
   }
 

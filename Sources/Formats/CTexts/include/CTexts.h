@@ -10,6 +10,7 @@ extern const unsigned char *_Nonnull const file_problems_articles;
 extern const unsigned char *_Nonnull const invariants_articles;
 extern const unsigned char *_Nonnull const keys_articles;
 extern const unsigned char *_Nonnull const products_articles;
+extern const unsigned char *_Nonnull const code_articles;
 extern const unsigned char *_Nonnull const spans_articles;
 extern const unsigned char *_Nonnull const terms_articles;
 extern const unsigned char *_Nonnull const glossary_articles;

@@ -3,7 +3,7 @@ extension YamlText {
   /// A key, or a value of any form.
   package struct Spot: Sendable {
     /// Of a key, it ends with that key.
-    package let path: [String]
+    package var path: [String]
     package let isKey: Bool
     /// Nil for a list or a map.
     package let text: String?

@@ -19,6 +19,8 @@ package struct YamlText: Sendable {
   /// The bytes as a key. Unoptimized callers would hash and compare a bare array one generic call per byte.
   package struct Key: Hashable, Sendable {
     package let bytes: [UInt8]
+
+    package init(bytes: [UInt8]) { self.bytes = bytes }
   }
 
   package var key: Key { Key(bytes: bytes) }

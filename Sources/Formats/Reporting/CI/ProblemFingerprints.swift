@@ -13,7 +13,7 @@ struct ProblemFingerprints {
   /// - Parameter spell: gives the names that the problem had in an earlier version of its design.
   mutating func next(of problem: Problem, spell: (String) -> String = { $0 }) -> String {
     var fingerprinter = Fingerprinter()
-    for part in [problem.identifyingCode, problem.file, spell(problem.subject)] + problem.marks.map(spell) {
+    for part in [problem.identifyingCode, problem.identifyingFile, spell(problem.subject)] + problem.marks.map(spell) {
       fingerprinter.feed(name: part)
     }
     let value = fingerprinter.value

@@ -1,4 +1,5 @@
 import Checking
+import Primitives
 public import Results
 
 /// A report for editors: `file:line:column: severity: message [CODE]` for each open entry and unfinished search,
@@ -8,13 +9,18 @@ public enum ReportConcise {
   public static func bytes(of report: Report, path: (_ file: String, _ design: String) -> String) -> [UInt8] {
     var lines = report.problems.entries.filter(\.lead.isOpen).ranked.flatMap { entry in
       let lead = entry.lead
-      let parts = [entry.heading] + (lead.harmfulDefault == nil ? [] : lead.helpLines)
-      let file = path(lead.file, lead.design)
-      return [line(file, lead.span, lead.severity, parts.joined(separator: "; "), code: lead.code)]
+      let parts = [entry.markedHeading] + (lead.harmfulDefault == nil ? [] : lead.helpLines)
+      func line(at span: SourceSpan?, _ severity: Severity, _ message: String, code: String) -> String {
+        let file = span?.code?.file ?? path(span?.file ?? lead.design, lead.design)
+        return Self.line(file, span?.code?.span ?? span, severity, message, code: code)
+      }
+      return [line(at: lead.span, lead.severity, parts.joined(separator: "; "), code: lead.code)]
         + entry.otherPlaces.map {
-          line(file, $0.span, .note, entry.words(on: $0.problem), code: $0.problem.diagnostic?.code ?? lead.code)
+          line(at: $0.span, .note, entry.words(on: $0.problem), code: $0.problem.diagnostic?.code ?? lead.code)
         }
     }
+    // Designs that share a file have the same findings in it.
+    if report.hasSharedPlaces { lines = lines.withoutRepeats }
     lines += report.shortfalls.map { line(path($0.file, $0.file), nil, $0.severity, $0.words, code: $0.code) }
     return Array(lines.joined().utf8)
   }
@@ -29,6 +35,8 @@ public enum ReportConcise {
 }
 
 extension Report {
+  var hasSharedPlaces: Bool { graphs.contains { $0.includes != nil || $0.sources != nil } }
+
   /// What a check has left undone, for the formats in which an empty list would look like a pass.
   var shortfalls: [(file: String, severity: Severity, words: String, code: String)] {
     let code = VerdictWord.incomplete.rawValue

@@ -1,4 +1,5 @@
 import Checking
+import Primitives
 public import Results
 import Text
 
@@ -14,7 +15,8 @@ public enum ReportGitHub {
     var lines: [String] = []
     var counts: [String] = []
     let all = report.problems
-    let open = all.entries.filter { $0.lead.isOpen && !$0.lead.isFolded }.ranked
+    var open = all.entries.filter { $0.lead.isOpen && !$0.lead.isFolded }.ranked
+    if report.hasSharedPlaces { open = open.grouped(by: annotation).map { $0[0] } }
     // Guesses must not use up the room of what was not read.
     let ranked = (0...2).flatMap { rank in
       open.filter { ($0.lead.isBlindSpot ? 0 : $0.lead.isMinorNote ? 2 : 1) == rank }
@@ -49,9 +51,9 @@ public enum ReportGitHub {
 
   private static func annotation(of entry: ReportEntry) -> String {
     let problem = entry.lead
-    let words = [([entry.heading] + entry.placeWords).joined(separator: "; ")] + problem.helpLines
-    var properties = ["file=\(property(problem.file))"]
-    if let span = problem.span {
+    let words = [([entry.markedHeading] + entry.placeWords).joined(separator: "; ")] + problem.helpLines
+    var properties = ["file=\(property(problem.marked.file))"]
+    if let span = problem.marked.span {
       properties.append("line=\(span.line)")
       if span.endLine == span.line {
         properties += ["col=\(span.column)", "endColumn=\(span.endColumn)"]

@@ -18,8 +18,9 @@ public enum ReportGitLab {
     let open = report.problems.fingerprintedEntries.filter { $0.entry.lead.isOpen && !$0.entry.lead.isFolded }
     let found = open.map { entry, fingerprint in
       Issue(
-        code: entry.lead.code, description: ([entry.heading] + entry.placeWords).joined(separator: "; "),
-        fingerprint: fingerprint, severity: entry.lead.severity, file: entry.lead.file, line: entry.lead.span?.line ?? 1
+        code: entry.lead.code, description: ([entry.markedHeading] + entry.placeWords).joined(separator: "; "),
+        fingerprint: fingerprint, severity: entry.lead.severity, file: entry.lead.marked.file,
+        line: entry.lead.marked.span?.line ?? 1
       )
     }
     let gaps = report.shortfalls.map { gap in

@@ -109,12 +109,12 @@ public enum ReportSARIF {
       writer.field("level", problem.severity.rawValue)
       write("message", result.entry.headingAndHelp, to: &writer)
       writer.list("locations", [problem]) { writer, problem in
-        write(place: problem.span, in: problem.file, to: &writer)
+        write(place: problem.marked.span, in: problem.marked.file, to: &writer)
       }
-      if case let others = result.entry.otherPlaces, !others.isEmpty {
+      if case let others = relatedLocations(of: result.entry), !others.isEmpty {
         writer.list("relatedLocations", Array(others.prefix(mostRelated))) { writer, other in
-          write(place: other.span, in: problem.file, to: &writer)
-          write("message", result.entry.words(on: other.problem), to: &writer)
+          write(place: other.span, in: problem.design, to: &writer)
+          write("message", other.message, to: &writer)
         }
       }
       writer.object("partialFingerprints") { $0.field("headwayProblem/v1", result.fingerprint) }
@@ -129,11 +129,20 @@ public enum ReportSARIF {
     }
   }
 
+  /// The design's line of a result in the code, and then the further places of its mistake.
+  private static func relatedLocations(of entry: ReportEntry) -> [Diagnostic.Related] {
+    let cited = entry.lead.span.flatMap {
+      $0.code == nil ? nil : Diagnostic.Related(span: $0, message: "in the design")
+    }
+    return [cited].compactMap(\.self)
+      + entry.otherPlaces.map { .init(span: $0.span.code?.span ?? $0.span, message: entry.words(on: $0.problem)) }
+  }
+
   /// Whole lines, from the start of one to the start of another, so that an insertion is an empty region.
   private static func write(_ fix: FilePatch, to writer: inout JSONWriter) {
     writer.list("fixes", [fix]) { writer, fix in
       write("description", "With this change the design passes its check. `headway fix` may know others.", to: &writer)
-      writer.list("artifactChanges", [fix]) { writer, fix in
+      writer.list("artifactChanges", fix.byFile) { writer, fix in
         writer.object("artifactLocation") { $0.field("uri", uri(of: fix.file)) }
         writer.list("replacements", fix.hunks) { writer, hunk in
           // The last line of a file may have no line behind it.
@@ -168,7 +177,7 @@ public enum ReportSARIF {
           writer.field("executionOrder", position + 1)
           writer.field("importance", event.kind.isDecisive ? "essential" : "important")
           writer.object("location") { writer in
-            write(place: event.span, in: file, to: &writer)
+            write(place: event.span?.code?.span ?? event.span, in: file, to: &writer)
             write("message", event.sentence, to: &writer)
           }
         }

@@ -74,7 +74,10 @@ struct SARIFResults {
 }
 
 extension Problem {
-  var helpLines: [String] { [help.map { "help: \($0)" }, trialCommand.map { "again: \($0)" }].compactMap(\.self) }
+  var helpLines: [String] {
+    [help.map { "help: \($0)" }, trialCommand.map { "again: \($0)" }, confirmCommand.map { "confirm: \($0)" }]
+      .compactMap(\.self)
+  }
 
   var justification: String? {
     if case .waived(let reason) = suppression { return reason }

@@ -16,7 +16,13 @@ extension ReportEntry {
     return ([lead.title + lead.causeSuffix] + others + otherRules + worsenings).joined(separator: "; ")
   }
 
-  var headingAndHelp: String { ([heading] + lead.helpLines).joined(separator: "\n") }
+  /// The same for a mark in the code, which has to say what the design has there.
+  var markedHeading: String {
+    let remarks = lead.dependences.map(\.words) + [lead.designPlaceWords].compactMap(\.self)
+    return ([heading] + remarks).joined(separator: "; ")
+  }
+
+  var headingAndHelp: String { ([markedHeading] + lead.helpLines).joined(separator: "\n") }
 
   /// What its runs show besides the damage in its headline.
   package var otherDamages: [String] { otherViolations.map(\.damage.clause) }
@@ -24,7 +30,7 @@ extension ReportEntry {
   /// The same, each with its line if that is not the entry's own, and then with its cause if that differs too.
   var otherDamagesWithLines: [String] {
     otherViolations.map { violation in
-      guard let blame = violation.blame, let line = blame.span?.line, line != lead.span?.line else {
+      guard let blame = violation.blame, let line = blame.span?.lineWords, line != lead.span?.lineWords else {
         return violation.damage.clause
       }
       let cause = blame.cause == lead.blame?.cause ? "" : ", with \(blame.cause.words(of: blame.run.faults))"
@@ -32,7 +38,7 @@ extension ReportEntry {
     }
   }
 
-  var linesOfOtherDamages: [Int] { otherViolations.compactMap(\.blame?.span?.line) }
+  var linesOfOtherDamages: [String] { otherViolations.compactMap(\.blame?.span?.lineWords) }
 
   /// One for each further damage.
   private var otherViolations: [ViolationReport] {
@@ -59,9 +65,9 @@ extension ReportEntry {
     return lineWords() + (handlers.isEmpty ? [] : ["also in \(enumerated(Array(handlers)))"])
   }
 
-  func lineWords(omitting named: [Int] = []) -> [String] {
-    let others = otherPlaces.map(\.span.line).filter { $0 != lead.span?.line && !named.contains($0) }
-    let lines = others.withoutRepeats.map(String.init)
+  func lineWords(omitting named: [String] = []) -> [String] {
+    let lines = otherPlaces.map(\.span.lineWords).filter { $0 != lead.span?.lineWords && !named.contains($0) }
+      .withoutRepeats
     return lines.isEmpty ? [] : ["also line\(lines.count == 1 ? "" : "s") \(lines.joined(separator: ", "))"]
   }
 

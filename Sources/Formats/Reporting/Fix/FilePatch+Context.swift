@@ -1,4 +1,6 @@
-import Results
+import Checking
+import LabEngine
+package import Results
 import Text
 
 extension FilePatch {
@@ -27,6 +29,18 @@ extension FilePatch {
   ///
   /// - Parameter isMove: true adds the lines between nearby changes, which show what a step has passed.
   func linesInContext(of old: [UInt8], isMove: Bool = false) -> [Line] {
+    guard hunks.first?.part != nil else { return linesInContext(ofOneFile: old, isMove: isMove) }
+    let contents = Lab.contents(inBundle: old)
+    return byFile.flatMap { patch in
+      [Line(text: "  \(patch.file):", ink: .accent)]
+        + patch.linesInContext(ofOneFile: contents[patch.hunks[0].part?.position ?? 0], isMove: isMove)
+    }
+  }
+
+  /// The files that it changes, for a sentence.
+  package var fileWords: String { hunks.isEmpty ? file : enumerated(byFile.map(\.file)) }
+
+  private func linesInContext(ofOneFile old: [UInt8], isMove: Bool) -> [Line] {
     let source = String(decoding: old, as: UTF8.self).split(omittingEmptySubsequences: false) {
       $0 == "\n" || $0 == "\r\n" || $0 == "\r"
     }

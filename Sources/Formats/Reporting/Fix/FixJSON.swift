@@ -79,6 +79,7 @@ public enum FixJSON {
     write(fix.coupling, to: &writer)
     writer.field("file", fix.patch.file)
     writer.list("edits", fix.patch.hunks) { writer, hunk in
+      if let part = hunk.part { writer.field("file", part.file) }
       writer.field("line", hunk.line)
       writer.column("removed", hunk.removed)
       writer.column("added", hunk.added)

@@ -1,4 +1,5 @@
 import DesignRules
+import LabEngine
 import Primitives
 public import Remedies
 public import Results
@@ -19,7 +20,7 @@ public struct FixPartText {
     text.line()
     text.paragraph(heading, .strong)
     if let edited {
-      FilePatch(file: "", from: draft.bytes, to: edited.bytes).write(
+      draft.design.patch(from: draft.bytes, to: edited.bytes).write(
         inContextOf: draft.bytes, indent: 3, isMove: part.changes.movesSteps, to: &text)
     } else {
       text.paragraph("It builds on a part that was skipped.", indent: 3, .warning)
@@ -34,7 +35,7 @@ public struct FixPartText {
     var text = StyledText(style: style)
     text.line()
     text.paragraph("These declarations are out of date now:", .strong)
-    FilePatch(file: "", from: draft.bytes, to: settled.bytes).write(inContextOf: draft.bytes, indent: 3, to: &text)
+    draft.design.patch(from: draft.bytes, to: settled.bytes).write(inContextOf: draft.bytes, indent: 3, to: &text)
     return text.bytes
   }
 

@@ -53,12 +53,13 @@ public struct FixText {
     }
     if let applied {
       page.text.line()
-      page.text.line("Written to \(plan.offers[applied].patch.file).", .good)
+      page.text.line("Written to \(plan.offers[applied].patch.fileWords).", .good)
       page.writeWhatIsUndeployed(after: plan.offers[applied])
     } else if !plan.offers.isEmpty {
       page.text.line()
       page.text.add("\(command) --apply 1")
-      page.text.line("    writes \(plan.fixes.count > 1 ? "the first" : "it") to \(plan.offers[0].patch.file)", .muted)
+      page.text.line(
+        "    writes \(plan.fixes.count > 1 ? "the first" : "it") to \(plan.offers[0].patch.fileWords)", .muted)
     }
     return page.text.bytes
   }

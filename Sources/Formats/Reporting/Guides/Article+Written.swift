@@ -13,6 +13,7 @@ extension Article {
     return switch kind {
     case .rule, .metric: []
     case .spans: read(spans_articles)
+    case .code: read(code_articles)
     case .budget: read(budgets_articles)
     case .check: read(checks_articles)
     case .file: read(file_problems_articles)

@@ -11,12 +11,13 @@ import Text
 /// log, a term, or a word of the graph file.
 public struct Article: Sendable {
   public enum Kind: String, CaseIterable, Sendable {
-    case rule, spans, budget, check, file, anomaly, metric, law, term, product, engine, key
+    case rule, spans, code, budget, check, file, anomaly, metric, law, term, product, engine, key
 
     var heading: String {
       switch self {
       case .rule: "DESIGN RULES"
       case .spans: "DIFFERENCES FROM A RUNNING SYSTEM"
+      case .code: "CHANGES OF CITED CODE"
       case .budget: "BUDGETS"
       case .check: "INEFFECTIVE CHECKS AND WAIVERS"
       case .file: "PROBLEMS IN A FILE"

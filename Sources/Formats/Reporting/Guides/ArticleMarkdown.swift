@@ -22,7 +22,7 @@ public enum ArticleMarkdown {
     return Array(lines.joined(separator: "\n").utf8)
   }
 
-  private static func prose(of article: Article, level: String) -> [String] {
+  package static func prose(of article: Article, level: String) -> [String] {
     // A term is its meaning, which begins with the title. Its page leaves keys to docs/keys.md.
     let isTerm = article.kind == .term
     let lead = isTerm ? article.sections[0].text : article.title + "."

@@ -52,11 +52,13 @@ public enum ReportJSON {
     writer.field("name", graph.name)
     writer.field("verdict", graph.verdict(failOn: report.failOn).rawValue)
     write(inputOf: graph, to: &writer)
+    write(citationsOf: graph, to: &writer)
     writer.weakened(graph.weakened)
     writer.words("checks", graph.checks.map(\.rawValue))
     writer.list("diagnostics", graph.diagnostics) { write($1, to: &$0) }
     writer.list("findings", Array((graph.findings + graph.violationFindings).enumerated())) { writer, entry in
       write(finding: entry.element, to: &writer)
+      write(dependencesOf: entry.element, in: graph, to: &writer)
       if let evidence = graph.evidence(ofFinding: entry.offset) { writer.fields(of: evidence) }
     }
     if let spans = graph.spans { writer.object("spans") { $0.fields(of: spans) } }
@@ -107,6 +109,7 @@ public enum ReportJSON {
       writer.field("severity", problem.severity.rawValue)
       writer.field("subject", problem.subject)
       writer.field("place", problem.place)
+      write(problem.span?.code, to: &writer)
       writer.field("cause", problem.cause?.rawValue)
       writer.field("shownBy", problem.witness?.index)
       writer.field("suppressed", !problem.isOpen)
@@ -131,7 +134,9 @@ public enum ReportJSON {
     writer.field("headline", lead.title)
     writer.field("blame", entry.kind?.rawValue)
     writer.field("cause", entry.cause?.rawValue)
-    writer.words("places", [lead.place] + entry.otherPlaces.map { "\(lead.file):\($0.span.line):\($0.span.column)" })
+    writer.words(
+      "places",
+      [lead.place] + entry.otherPlaces.map { "\($0.span.file ?? lead.design):\($0.span.line):\($0.span.column)" })
     writer.field("remedy", lead.usualRemedy ?? lead.hint)
     writer.field("shownBy", lead.witness?.index)
     writer.numbers("problems", entry.members.map(\.position))
@@ -171,6 +176,7 @@ public enum ReportJSON {
     if finding.isGuess { writer.field("guess", true) }
     if finding.isKnown { writer.field("known", true) }
     if let file = finding.span.file { writer.field("file", file) }
+    write(finding.span.code, to: &writer)
     if let because = finding.because { writer.field("because", because) }
     if let shownBy = finding.shownBy { writer.field("shownBy", shownBy) }
     if finding.related.isEmpty { return }

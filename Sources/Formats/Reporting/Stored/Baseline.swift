@@ -73,7 +73,7 @@ public struct Baseline: Equatable, Codable, Sendable {
       let ways = problem.violation.flatMap { found in search.flatMap { KnownWays(of: found, in: $0) } }
       entries.append(
         Entry(
-          fingerprint: fingerprint, file: problem.file, code: problem.code, subject: problem.subject,
+          fingerprint: fingerprint, file: problem.identifyingFile, code: problem.code, subject: problem.subject,
           message: likeness + problem.message, part: finder.part, faults: finder.faults, ways: ways,
           witness: problem.violation.flatMap { RandomWitness($0) }))
     }
@@ -286,7 +286,7 @@ extension Problem {
   fileprivate var canBeKnown: Bool {
     switch source {
     case .file, .skippedInput: severity == .warning || isBlindSpot
-    case .finding: budget == nil && code != Lab.staleBaselineCode
+    case .finding: budget == nil && code != Lab.staleBaselineCode && !isDrift
     case .scenario, .violation, .savedRun: true
     case .budget, .replay: false
     }

@@ -97,6 +97,8 @@ public struct PartDesign: Equatable, Codable, Sendable {
       return result
     }
     let loaded = Lab.load(bytes, file: "")
+    // The merge needs the lines of a design's shared files.
+    guard loaded.includes.isEmpty else { return self }
     return PartDesign(
       text: loaded.graph == nil ? nil : loaded.storedText, isIgnored: isIgnored == true,
       part: try JSONDecoding.read(GraphPart.self, from: cleared(JSONReader.read(JSONEncoding.bytes(of: part)))))

@@ -66,6 +66,7 @@ public struct PartSet: Sendable {
     }
     var loaded = Lab.load(Array(text.utf8), file: name)
     if designs.contains(where: { $0.isIgnored == true }) { loaded = loaded.quoting(except: Set(loaded.partNames)) }
+    loaded = loaded.located(as: designs.compactMap(\.part.rest).first)
     return (Lab.join(designs.map(\.part), of: loaded, order.options), loaded)
   }
 }

@@ -106,6 +106,7 @@ final class ProblemEntry {
   }
 
   fileprivate func excerpt(hasSource: Bool, _ notes: [Excerpt.Note]) -> Excerpt {
+    guard !lead.isDrift else { return driftExcerpt(hasSource: hasSource) }
     var span = lead.span
     if !hasSource || lead.diagnostic?.severity == .note { span?.text = "" }
     if case .finding(_, _?) = lead.source, span?.endColumn == 1 { span = nil }
@@ -116,11 +117,26 @@ final class ProblemEntry {
       let place = "\($0.span.file ?? lead.design):\($0.span.line)" + (lead.isAboutFile ? ":\($0.span.column)" : "")
       return Excerpt.Note(label: "see", text: "\(place): \($0.message)")
     }
+    remarks.add("code", lead.span?.code?.words)
     remarks.add("note", codeRemark)
     return Excerpt(
       severity: lead.severity, code: lead.code, message: subject.heading, file: lead.file, span: span,
       related: hasSource ? related.filter(isBeside) : [], notes: remarks + notes,
       remark: subject.placeRemark + numberSuffix)
+  }
+
+  /// It stands at the code, of which it quotes nothing.
+  private func driftExcerpt(hasSource: Bool) -> Excerpt {
+    var (file, span) = lead.marked
+    if !hasSource { span?.text = "" }
+    var notes: [Excerpt.Note] = []
+    notes.add("cited", lead.span?.code == nil && subject.related.isEmpty ? nil : lead.citingLines)
+    for line in lead.dependenceLines { notes.add("depends", line) }
+    notes.add("help", lead.hint)
+    notes.add("confirm", lead.confirmCommand, isCommand: true)
+    return Excerpt(
+      severity: lead.severity, code: lead.code, message: lead.message, file: file, span: span, notes: notes,
+      remark: numberSuffix)
   }
 
   private var codeRemark: String? {
@@ -231,7 +247,11 @@ final class ProblemEntry {
   }
 
   /// All of it in one line of a list, which begins with the number of its line.
-  var summary: String { subject.summary + numberSuffix }
+  var summary: String {
+    let sharedLine = lead.isInSharedFile && lead.blame != nil ? lead.span.map { "at \($0.lineWords)" } : nil
+    let remarks = [sharedLine, lead.span?.code.map { "code: \($0.words)" }, lead.dependences.first?.words]
+    return ([subject.summary] + remarks.compactMap(\.self)).joined(separator: "; ") + numberSuffix
+  }
 
   private func history(_ glyphs: TextStyle.Glyphs) -> String? {
     guard let account = lead.shownAccount, let row = account.row else {
@@ -306,6 +326,7 @@ extension Problem {
     switch source {
     // Each note says what was left out of the check, so no note stands for another.
     case .file(let found): severity == .note || token.isEmpty ? message : found.hint ?? message
+    case .finding where isDrift: subject
     // The nodes that leave the same default open share an entry.
     case .finding where harmfulDefault != nil: harmfulDefault?.realSettings.joined() ?? message
     // A stale baseline entry has a fingerprint as its subject, and only its message says what it is about.

@@ -164,7 +164,7 @@ public struct KeyMap: Sendable {
     Binding(.settings, [.character("P")], "settings", "Choose colours, characters, mouse and speed, and save them"),
     Binding(.export, [.character("x")], "export", "Save the design, this run or a pane to a file, or share it"),
     Binding(.copy, [.character("y")], "copy", "Copy a name, an event, a command or a pane"),
-    Binding(.editSource, [.character("E")], "editor", "Open the file in your editor at the selection"),
+    Binding(.editSource, [.character("E")], "editor", "Open the selection, or its code, in your editor"),
     Binding(.reload, [.character("r")], "reload", "Reload the design from its file"),
     Binding(.mouse, [.character("M")], "mouse", "Turn the mouse on or off"),
     Binding(.redraw, [.control("l")], "redraw", "Draw the whole screen again"),

@@ -84,11 +84,15 @@ struct StoryPane {
   private mutating func tell(_ story: Story) {
     let now = lab.moment.step
     title = story.title
+    var lastPlace: String?
     for (position, (line, step)) in zip(story.lines, lab.panes.story.steps).enumerated() {
       var text = StyledLine("\(position + 1). ", Style(.accent, bold: true))
       // At the start the whole story is to be read. Later, what is yet to happen is dim.
       let isAhead = step > now && now > 0
       text.append(lab.machineNames(line.text), isAhead ? Style(.muted) : line.kind.style)
+      if let place = line.site.flatMap(lab.citedPlace), exchange(&lastPlace, with: place) != place {
+        text.append("  \(place)", Style(.muted))
+      }
       lines.append(Line(text: text, step: step, place: line.place))
     }
     cursor = lab.panes.story.cursor(at: now)
@@ -229,5 +233,18 @@ struct StoryPane {
     for (y, row) in zip(top..., page.ending) {
       grid.write(row, at: Point(x: page.area.x, y: y), limit: page.area.width, glyphs: lab.glyphs)
     }
+  }
+}
+
+extension AppState {
+  /// Nil while the lab shows an edited design, whose steps are not those of the file.
+  func citedPlace(of step: StepID) -> String? {
+    whatIf.hasEdits || shownFix != nil ? nil : whatIf.design?.citedPlace(of: step)
+  }
+
+  /// The step of the story's selected line, if that is in focus and cites code.
+  var citedStepOfStory: StepID? {
+    guard focus == .story, let line = panes.story.cursor(at: moment.step) else { return nil }
+    return panes.story.why?.story.lines[line].site.flatMap { citedPlace(of: $0) == nil ? nil : $0 }
   }
 }

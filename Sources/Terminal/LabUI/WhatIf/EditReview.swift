@@ -1,4 +1,5 @@
 import Remedies
+import Reporting
 import Results
 import Screen
 
@@ -11,7 +12,7 @@ extension AppState {
     let label = "\(edit.patch.isNewFile ? "create" : "write") the file; \(keys.keyName(of: .undo)) undoes it"
     let write = Menu.Item(
       keyName: "Enter", label: label, effect: .command(.change(.write(edit))), refusal: refusal, hint: "write")
-    var menu = Menu(title: "Write this to \(edit.patch.file)?", items: [write])
+    var menu = Menu(title: "Write this to \(edit.patch.fileWords)?", items: [write])
     if refusal != nil {
       let copy = Command.copy(String(decoding: edit.after, as: UTF8.self))
       menu.items.append(

@@ -13,9 +13,20 @@ def is_application(folder: pathlib.Path) -> bool:
     return (folder / "as-found.yaml").exists()
 
 
+def projects(folder: pathlib.Path) -> list[pathlib.Path]:
+    """The folders that have code. Their designs cite and include other files, so they work only in their place."""
+    return [path.parent for path in sorted(folder.glob("*/headway.toml"))]
+
+
+def standalone_designs(folder: pathlib.Path) -> list[pathlib.Path]:
+    """The designs below `folder`, without those of projects."""
+    left_out = projects(folder)
+    return [path for path in sorted(folder.rglob("*.yaml")) if not any(map(path.is_relative_to, left_out))]
+
+
 def swept_designs(folder: pathlib.Path) -> list[pathlib.Path]:
-    """The designs below `folder`, without the whole applications."""
-    return [path for path in sorted(folder.rglob("*.yaml")) if not is_application(path.parent)]
+    """Those of `standalone_designs` that are no whole applications."""
+    return [path for path in standalone_designs(folder) if not is_application(path.parent)]
 
 
 def small_designs(folder: pathlib.Path) -> list[pathlib.Path]:

@@ -8,7 +8,7 @@ import sys
 from typing import Any
 
 import core_yaml
-from library import swept_designs
+from library import projects, standalone_designs, swept_designs
 
 
 def check(headway: str, *arguments: str | pathlib.Path, faults: int = 1) -> list[Any]:
@@ -21,11 +21,12 @@ def check(headway: str, *arguments: str | pathlib.Path, faults: int = 1) -> list
 
 def check_library(headway: str, folder: pathlib.Path) -> list[Any]:
     swept = swept_designs(folder)
-    applications = [path for path in sorted(folder.rglob("*.yaml")) if path not in swept]
+    applications = [path for path in standalone_designs(folder) if path not in swept]
     sweep = os.environ.get("HEADWAY_SWEEP", "")
     # The search of one application can cost as much as all the other designs, so the tenths take turns.
     searched = applications[int(sweep) % len(applications) :: 10] if sweep.isdigit() else applications
-    graphs = check(headway, *swept) + check(headway, *searched, "--depth", "full" if sweep == "full" else "faults")
+    graphs = check(headway, *swept, *projects(folder))
+    graphs += check(headway, *searched, "--depth", "full" if sweep == "full" else "faults")
     others = [path for path in applications if path not in searched]
     return graphs + (check(headway, *others, faults=0) if others else [])
 

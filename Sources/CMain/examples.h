@@ -669,6 +669,71 @@
 #embed "../../Graphs/poisoned-partition/skip.yaml" suffix(,)
 0}},
 #endif
+#if __has_embed("../../Graphs/print-shop/README.md")
+{"Graphs/print-shop/README.md", (const unsigned char[]){
+#embed "../../Graphs/print-shop/README.md" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/print-shop/designs/order.lock")
+{"Graphs/print-shop/designs/order.lock", (const unsigned char[]){
+#embed "../../Graphs/print-shop/designs/order.lock" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/print-shop/designs/order.yaml")
+{"Graphs/print-shop/designs/order.yaml", (const unsigned char[]){
+#embed "../../Graphs/print-shop/designs/order.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/print-shop/designs/reprint.lock")
+{"Graphs/print-shop/designs/reprint.lock", (const unsigned char[]){
+#embed "../../Graphs/print-shop/designs/reprint.lock" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/print-shop/designs/reprint.yaml")
+{"Graphs/print-shop/designs/reprint.yaml", (const unsigned char[]){
+#embed "../../Graphs/print-shop/designs/reprint.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/print-shop/designs/shared/printing.lock")
+{"Graphs/print-shop/designs/shared/printing.lock", (const unsigned char[]){
+#embed "../../Graphs/print-shop/designs/shared/printing.lock" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/print-shop/designs/shared/printing.yaml")
+{"Graphs/print-shop/designs/shared/printing.yaml", (const unsigned char[]){
+#embed "../../Graphs/print-shop/designs/shared/printing.yaml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/print-shop/headway.toml")
+{"Graphs/print-shop/headway.toml", (const unsigned char[]){
+#embed "../../Graphs/print-shop/headway.toml" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/print-shop/shop/api.py")
+{"Graphs/print-shop/shop/api.py", (const unsigned char[]){
+#embed "../../Graphs/print-shop/shop/api.py" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/print-shop/shop/partners.py")
+{"Graphs/print-shop/shop/partners.py", (const unsigned char[]){
+#embed "../../Graphs/print-shop/shop/partners.py" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/print-shop/shop/store.py")
+{"Graphs/print-shop/shop/store.py", (const unsigned char[]){
+#embed "../../Graphs/print-shop/shop/store.py" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/print-shop/shop/worker.py")
+{"Graphs/print-shop/shop/worker.py", (const unsigned char[]){
+#embed "../../Graphs/print-shop/shop/worker.py" suffix(,)
+0}},
+#endif
+#if __has_embed("../../Graphs/print-shop/web/shop.mjs")
+{"Graphs/print-shop/web/shop.mjs", (const unsigned char[]){
+#embed "../../Graphs/print-shop/web/shop.mjs" suffix(,)
+0}},
+#endif
 #if __has_embed("../../Graphs/refund-approval/README.md")
 {"Graphs/refund-approval/README.md", (const unsigned char[]){
 #embed "../../Graphs/refund-approval/README.md" suffix(,)

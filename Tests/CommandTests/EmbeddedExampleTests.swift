@@ -111,12 +111,13 @@ import Testing
     #expect(list.contains("break-it") && !list.contains("see-the-graph"), "\(list)")
   }
 
-  /// Designs, lessons and their descriptions, in path order. What a run or an editor leaves there is not one.
+  /// Designs, their code, lessons and descriptions, in path order. What a run or an editor leaves there is not one.
   private static func examples(below root: String) throws -> [String] {
     let all = try ["Graphs", "Tutorials"].flatMap { folder in
       try FileManager.default.subpathsOfDirectory(atPath: "\(root)/\(folder)").map { "\(folder)/\($0)" }
     }
-    return all.filter { [".yaml", ".md", ".jsonl"].contains(where: $0.hasSuffix) && !$0.contains("/.") }.sorted()
+    let endings = [".yaml", ".md", ".jsonl", ".toml", ".lock", ".py", ".mjs"]
+    return all.filter { endings.contains(where: $0.hasSuffix) && !$0.contains("/.") }.sorted()
   }
 }
 

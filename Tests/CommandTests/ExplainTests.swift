@@ -10,7 +10,7 @@ import Testing
     for word in ["HW201", "DUP", "R-I4", "lease"] { #expect(run.output.contains("  \(word) ")) }
   }
 
-  @Test(arguments: Sweep.table(["HW201", "DUP", "quorum", "sqs", "max_hold"]))
+  @Test(arguments: Sweep.table(["HW201", "DUP", "quorum", "sqs", "max_hold", "include", "source"]))
   func whatItTellsToTryWorks(_ code: String) throws {
     let folder = try Folder()
     let article = try Program.run(["explain", code], in: folder.url)
@@ -33,14 +33,24 @@ import Testing
 
   /// Method: the codes whose examples need a run, several commands or a file that is no text; the last command must say
   /// the code, and nothing may be left to guess on the way.
-  @Test(arguments: Sweep.table(["HW001", "HW003"] + (1...6).flatMap { ["HW60\($0)", "HW90\($0)"] }, small: 1))
+  @Test(
+    arguments: Sweep.table(["HW001", "HW003"] + (1...6).flatMap { ["HW60\($0)", "HW90\($0)"] }, small: 1)
+      + ["HW043", "HW044", "HW801", "HW802", "HW803"])
   func whatItTellsToTryShowsTheCode(_ code: String) throws {
     let folder = try Folder()
     let article = try Program.run(["explain", code], in: folder.url)
     #expect(article.status == 0 && article.output.contains("WHAT TO DO"))
     var last = ""
     for command in article.output.split(separator: "\n").drop(while: { $0 != "TRY IT" }).dropFirst() {
-      let run = try Program.run(command.split(separator: " ").dropFirst().map(String.init), in: folder.url)
+      let words = command.split(separator: " ").map(String.init)
+      guard words.first == "headway" else {
+        try Program.start(
+          ["-c", String(command)], program: URL(fileURLWithPath: "/bin/sh"), in: folder.url,
+          output: FileHandle.nullDevice, messages: FileHandle.nullDevice
+        ).waitUntilExit()
+        continue
+      }
+      let run = try Program.run(Array(words.dropFirst()), in: folder.url)
       #expect(run.status <= 2, "\(command): \(run.messages)")
       last = run.output
     }

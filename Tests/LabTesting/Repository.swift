@@ -9,11 +9,17 @@ public enum Repository {
   /// The designs that tests sweep, by their sorted paths below `Graphs`.
   ///
   /// It leaves out the whole applications, whose searches take too long. `Scripts/check-library` checks each once.
-  public static let designs: [String] = {
+  public static let designs = standaloneDesigns.filter { name in !applications.contains { name.hasPrefix($0) } }
+
+  private static let applications = standaloneDesigns.filter { $0.hasSuffix("/as-found.yaml") }.map {
+    String($0.dropLast("as-found.yaml".count))
+  }
+
+  /// The designs that load from their text alone. Those of a project lie a folder deeper, and include other files.
+  public static let standaloneDesigns: [String] = {
     let folders = TextFile.names(in: path("Graphs"), ending: "").filter { !$0.contains(".") }.map { $0 + "/" }
     return ([""] + folders).flatMap { folder -> [String] in
-      let names = TextFile.names(in: path("Graphs/" + folder), ending: ".yaml")
-      return names.contains("as-found.yaml") ? [] : names.map { folder + $0 }
+      TextFile.names(in: path("Graphs/" + folder), ending: ".yaml").map { folder + $0 }
     }.sorted()
   }()
 }

@@ -19,6 +19,7 @@ IS_WORD = {
     "json report $.graphs[].entries[].cause": True,
     "json report $.graphs[].entries[].blame": True,
     "json report $.graphs[].excused[].kind": True,
+    "json report $.graphs[].sources[].state": True,
     "json edge $.kind": True,
     "json edge $.columns[].kind": True,
     "json report $.graphs[].limits[].kind": True,
@@ -293,6 +294,30 @@ def rare_fields(program):
     yield from printed(program, "edge", *lines, option=option)
 
 
+def cited_code(program):
+    """A shared file, and a place in each state."""
+    code = "def pay():\n    bank.charge(key)\ndef order():\n    pay()\ndef ship():\n    post()\n"
+    design = """
+        include: paying.yaml
+        nodes:
+          web: {kind: client, source: shop.py#order, do: [{call: pay, retry: 2}]}
+          post: {source: shop.py#ship, do: [{effect: parcel}]}
+        expect: {once: [charge, parcel]}
+        """
+    shared = """
+        shared: true
+        nodes:
+          pay: {source: shop.py#pay, do: [{effect: charge, key: id}, {call: post}]}
+        """
+    program.write("cited/shop.py", code)
+    program.write("cited/shop.yaml", textwrap.dedent(design))
+    program.write("cited/paying.yaml", textwrap.dedent(shared))
+    yield from printed(program, "report", "lint cited", "lint cited --confirm")
+    program.write("cited/shop.py", code.replace("(key)", "()").replace("order", "buy"))
+    yield from printed(program, "report", "check cited --logs ideal")
+    yield from printed(program, "sarif", "check cited --logs ideal", option="--format sarif")
+
+
 def scores(program):
     program.run("learn charge-twice --plain", typed="fault {drop: orders -> shop}\ngo end\nquit\n")
     yield from printed(program, "lessons", "learn --list")
@@ -336,4 +361,4 @@ def logs(program):
 
 
 PROBES = [reports, analyses, remedies, load, large_designs, recordings, exports, races, rows, spans, logs]
-PROBES += [results, edges, scores, workflows, ways, rare_fields]
+PROBES += [results, edges, scores, workflows, ways, rare_fields, cited_code]

@@ -15,7 +15,7 @@ import Testing
   private static let codes: [(code: String, meaning: String)] =
     DiagnosticCode.allCases.map { ($0.rawValue, String(describing: $0)) }
     + RuleBook.guides.map { ($0.code, $0.title) }
-    + [.spans, .budget, .check].flatMap(Article.written).map { ($0.code, $0.title) }
+    + [.spans, .code, .budget, .check].flatMap(Article.written).map { ($0.code, $0.title) }
 
   @Test func noCodeMeansTwoThings() {
     #expect(Set(Self.codes.map(\.code)).count == Self.codes.count)

@@ -143,6 +143,8 @@ import Tracing
   @Test(arguments: Sweep.table([.product, .engine, .key].flatMap(Article.written).map(\.code), small: 36))
   func aWordsExampleShowsWhatItSays(_ word: String) throws {
     let article = try #require(Article.find(word))
+    // These need several files, so `ExplainTests` runs their commands.
+    if ["include", "source"].contains(word) { return }
     let example = try #require(article.sections.last)
     #expect(Lab.load(Array(example.text.utf8), file: "try.yaml").diagnostics.isEmpty)
     guard example.heading != "An example" else {

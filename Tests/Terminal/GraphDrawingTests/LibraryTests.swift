@@ -11,7 +11,7 @@ import Testing
   /// Method: every graph of the library is decoded and drawn at every zoom; the checker reads the drawings back.
   @Test func theLibraryReadsBack() throws {
     let folder = URL(filePath: Repository.path("Graphs"))
-    let names = try FileManager.default.subpathsOfDirectory(atPath: folder.path()).filter { $0.hasSuffix(".yaml") }
+    let names = Repository.standaloneDesigns
     try #require(!names.isEmpty)
     for name in Sweep.table(names.sorted()) {
       let text = try String(contentsOf: folder.appending(path: name), encoding: .utf8)

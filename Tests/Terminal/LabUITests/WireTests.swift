@@ -14,10 +14,7 @@ import Testing
 
 /// Method: the text beside the first cell of each wire is read from the screen, and compared with the wire's end.
 @Suite struct WireTests {
-  private static let designs: [String] = {
-    let all = (try? FileManager.default.subpathsOfDirectory(atPath: Repository.path("Graphs"))) ?? []
-    return (["checkout/durable-orchestrator.yaml"] + all.filter { $0.hasSuffix(".yaml") }.sorted()).withoutRepeats
-  }()
+  private static let designs = (["checkout/durable-orchestrator.yaml"] + Repository.standaloneDesigns).withoutRepeats
 
   @Test(arguments: Sweep.table(designs))
   func `a wire ends where its row says`(name: String) throws {

@@ -39,6 +39,18 @@ import Testing
     #expect(runs[3].output.contains("HW202") && runs[3].output.contains("HW201"))
   }
 
+  @Test func `the example of citations can be confirmed, and notices a new key`() throws {
+    _ = try folder.write("cited.yaml", block("yaml cited.yaml"))
+    _ = try folder.write("shop/settings.py", "DEAD_LETTERS = True\n")
+    _ = try folder.write("shop/api.py", "class Orders:\n  def place(self):\n    queue.send()\n")
+    let worker = "def consume(job):\n  payments.charge(charge_key(job))\ndef charge_key(job):\n  return job.order\n"
+    _ = try folder.write("shop/worker.py", worker)
+    #expect(try Program.run(["lint", "cited.yaml", "--confirm"], in: folder.url).status == 0)
+    _ = try folder.write("shop/worker.py", worker.replacing("job.order", with: "uuid()"))
+    let drifted = try Program.run(["check", "cited.yaml"], in: folder.url)
+    #expect(drifted.status == 1 && drifted.output.contains("error[HW802]") && drifted.output.contains("once charge"))
+  }
+
   @Test func `the agent passes, but not if it acts on a rejection`() throws {
     let agent = try block("yaml agent.yaml")
     _ = try folder.write("sound.yaml", agent)

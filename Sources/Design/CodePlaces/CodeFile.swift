@@ -2,7 +2,10 @@
 ///
 /// Preparing takes longer than a search, so keep one value for all citations of a file.
 public struct CodeFile: Sendable {
+  /// For symbols and the whole file.
   private let outline: Outline
+  /// For a text without a symbol.
+  private let textOutline: Outline
   private let squeezed: SqueezedText
   /// The offset of each line. The first is after the byte order mark.
   private let lineStarts: [Int]
@@ -11,6 +14,7 @@ public struct CodeFile: Sendable {
   public init(path: String, bytes: [UInt8]) {
     let code = Tokens(language: Language(path: path), bytes: bytes)
     outline = Outline(code)
+    textOutline = Outline(byBrackets: code) ?? outline
     squeezed = SqueezedText(code)
     var starts: [Int] = []
     var start = bytes.byteOrderMarkLength
@@ -45,67 +49,48 @@ public struct CodeFile: Sendable {
     let definitions = Definitions(in: outline).find(symbol)
     guard let first = definitions.first else { return .gone }
     let blocks = outline.blocks(of: definitions)
-    let anchor = position(ofLine: line(of: offsets(of: first..<(first + 1)).lowerBound))
+    let anchor = position(ofLine: line(of: outline.offsets(of: first..<(first + 1)).lowerBound))
     var position = anchor
     if let text {
-      guard let match = squeezed.matches(of: text, in: blocks.map(offsets(of:))).first else {
+      guard let match = squeezed.matches(of: text, in: blocks.map(outline.offsets(of:))).first else {
         return .textGone(definition: anchor)
       }
       position = self.position(ofLine: line(of: match.lowerBound))
     }
     let fingerprint = Fingerprint.of(blocks, in: outline, isExcerpt: false)
-    return .found(
-      CodePlace(position: position, anchor: anchor, lines: blocks.map(lines(of:)), fingerprint: fingerprint))
+    let lines = blocks.map { self.lines(of: outline.offsets(of: $0)) }
+    return .found(CodePlace(position: position, anchor: anchor, lines: lines, fingerprint: fingerprint))
   }
 
   private func locate(text: String) -> CodeLookup {
     let matches = squeezed.matches(of: text, in: [0..<code.bytes.count])
     guard let first = matches.first else { return .gone }
+    let outline = textOutline
     var heads: [Int] = []
     // Matches ascend, so each statement is looked at once.
     var next = 0
     for match in matches {
       while next < outline.statements.count {
-        let range = offsets(of: next..<(next + 1))
+        let range = outline.offsets(of: next..<(next + 1))
         if range.lowerBound > match.upperBound { break }
         if range.upperBound > match.lowerBound { heads.append(outline.statements[next].head) }
         next += 1
       }
     }
     let blocks = outline.blocks(of: heads)
-    let watched = (blocks + enclosingStatements(of: blocks)).merged()
+    let watched = (blocks + outline.heads(enclosing: blocks)).merged()
     let position = position(ofLine: line(of: first.lowerBound))
     let fingerprint = Fingerprint.of(watched, in: outline, isExcerpt: true)
-    return .found(
-      CodePlace(position: position, anchor: position, lines: blocks.map(lines(of:)), fingerprint: fingerprint))
-  }
-
-  /// The statements under which some blocks stand, with their annotations and the earlier branches' conditions.
-  private func enclosingStatements(of blocks: [Range<Int>]) -> [Range<Int>] {
-    var seen: Set<Int> = []
-    var heads: [Range<Int>] = []
-    var waiting = blocks.compactMap { outline.statements[$0.lowerBound].parent }
-    while let index = waiting.popLast() {
-      guard seen.insert(index).inserted else { continue }
-      let statement = outline.statements[index]
-      heads.append(statement.firstAnnotation..<(index + 1))
-      if let next = statement.continued ?? statement.parent { waiting.append(next) }
-    }
-    return heads
+    let lines = blocks.map { self.lines(of: outline.offsets(of: $0)) }
+    return .found(CodePlace(position: position, anchor: position, lines: lines, fingerprint: fingerprint))
   }
 
   // MARK: Positions
 
-  private func offsets(of statements: Range<Int>) -> Range<Int> {
-    let tokens = outline.tokens(of: statements)
-    return code.list[tokens.lowerBound].start..<code.list[tokens.upperBound - 1].end
-  }
-
   private func line(of offset: Int) -> Int { lineStarts.boundary { $0 > offset } }
 
-  private func lines(of statements: Range<Int>) -> ClosedRange<Int> {
-    let range = offsets(of: statements)
-    return line(of: range.lowerBound)...line(of: range.upperBound - 1)
+  private func lines(of range: Range<Int>) -> ClosedRange<Int> {
+    line(of: range.lowerBound)...line(of: range.upperBound - 1)
   }
 
   private func position(ofLine line: Int) -> CodePosition {

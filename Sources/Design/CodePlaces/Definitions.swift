@@ -165,7 +165,7 @@ struct Definitions {
   private func isKey(_ first: Int, _ last: Int) -> Bool {
     let before = code.mark(first - 1)
     if before == "[", code.mark(last + 1) == "]" {
-      return outline.isSection(at: first - 1) || outline.isSection(at: first - 2)
+      return code.isSection(at: first - 1) || code.isSection(at: first - 2)
     }
     let isItem = before == "-" && !code.touches(first)
     guard code.beginsLine(first) || isItem || before.isOne(of: "{,") || code.isWord(first - 1, in: "export")

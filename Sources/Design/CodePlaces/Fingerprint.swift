@@ -27,6 +27,7 @@ struct Fingerprint {
 
   private let outline: Outline
   private let code: Tokens
+  private let isExcerpt: Bool
   private var digest = Digest()
   /// The depths of the statements that enclose the next one.
   private var depths: [Int] = []
@@ -35,15 +36,17 @@ struct Fingerprint {
   /// True if the last token that was added is no mark.
   private var followsValue = false
 
-  private init(_ outline: Outline) {
+  private init(_ outline: Outline, isExcerpt: Bool) {
+    self.isExcerpt = isExcerpt
     self.outline = outline
     code = outline.code
   }
 
   /// - Parameter ranges: Sorted ranges of statements that do not overlap.
-  /// - Parameter isExcerpt: True if the ends of blocks are missing from the ranges, so that nesting must be added.
+  /// - Parameter isExcerpt: True for a cited text. The ends of blocks are missing from its ranges, so nesting is added,
+  ///   and more of what wrapping changes is left out.
   static func of(_ ranges: [Range<Int>], in outline: Outline, isExcerpt: Bool) -> String {
-    var fingerprint = Fingerprint(outline)
+    var fingerprint = Fingerprint(outline, isExcerpt: isExcerpt)
     for range in ranges {
       let end = outline.tokens(of: range).upperBound
       for index in range {
@@ -73,10 +76,12 @@ struct Fingerprint {
   private mutating func add(_ index: Int, of statement: Statement, isLast: Bool) {
     let token = code.list[index]
     if token.kind == .mark, isLeftOut(index, of: statement, isLast: isLast) { return }
+    if isExcerpt, code.language == .python, addJoinedString(index, of: statement) { return }
     // A body on the line of its `if` counts as if it stood below.
     let isOuter = code.language == .python && open.isEmpty && index + 1 < statement.tokens.upperBound
     if isOuter, token.mark == ";" { return digest.add(.line) }
-    defer { if isOuter, token.mark == ":", isCompound(statement) { nest(at: statement.depth + 1) } }
+    let beginsBody = isOuter && token.mark == ":" && code.beginsCompound(statement.tokens.lowerBound)
+    defer { if beginsBody { nest(at: statement.depth + 1) } }
     if index > statement.tokens.lowerBound {
       if code.language.hasBareText, hasMeaningfulSpace(before: index) { digest.add(.space) }
     } else if code.language.hasEnds, token.kind != .mark, followsValue {
@@ -97,10 +102,6 @@ struct Fingerprint {
     }
   }
 
-  private func isCompound(_ statement: Statement) -> Bool {
-    code.isWord(statement.tokens.lowerBound, in: "if elif else for while try except finally with def class async")
-  }
-
   private func hasMeaningfulSpace(before index: Int) -> Bool {
     guard !code.touches(index) else { return false }
     let (before, mark) = (code.mark(index - 1), code.mark(index))
@@ -119,7 +120,7 @@ struct Fingerprint {
   private mutating func isLeftOut(_ index: Int, of statement: Statement, isLast: Bool) -> Bool {
     let token = code.list[index]
     if token.partner > index {
-      let isRedundant = token.mark == "(" && isRedundant(index, of: statement)
+      let isRedundant = token.mark == "(" && (isRedundant(index, of: statement) || wrapsPython(index, of: statement))
       open.append((index, isRedundant))
       return isRedundant
     }
@@ -128,15 +129,28 @@ struct Fingerprint {
       while let last = open.last, last.token > token.partner { open.removeLast() }
       return open.last?.token == token.partner && open.removeLast().isRedundant
     }
+    if isExcerpt, code.language == .script, isAddedToWrappedType(index) { return true }
     if code.language.hasBareText { return code.language == .yaml && token.mark == "," && isTrailingComma(index) }
     if token.mark == "," { return isTrailingComma(index) || (isLast && statement.isInBrackets) }
     if token.mark == "\\" { return code.beginsLine(index + 1) && code.language != .c }
     guard token.mark == ";" else { return false }
-    if code.language == .python || code.language.hasEnds { return code.beginsLine(index + 1) }
+    if code.language == .python || code.language.hasEnds {
+      return code.beginsLine(index + 1) || index + 1 == statement.tokens.upperBound
+    }
+    let doBlock = code.partner(code.partner(index - 1) - 2)
+    if isExcerpt, code.language == .script, code.isWord(doBlock - 1, in: "do") { return true }
     // The semicolons in the head of a loop count, and so does one that is the whole body of `if` or a loop.
     return code.language.hasOptionalSemicolons && code.mark(open.last?.token ?? -1) != "("
       && !(code.mark(index - 1) == ")" && code.isWord(code.partner(index - 1) - 1, in: "if for while"))
       && !code.isWord(index - 1, in: "else")
+  }
+
+  /// True for the bar before a union's first member, and the comma after the last type parameter.
+  private func isAddedToWrappedType(_ index: Int) -> Bool {
+    if code.mark(index) == "," { return code.mark(index + 1) == ">" }
+    return code.mark(index) == "|"
+      && (code.mark(index - 1).isOne(of: "=:(<[,?") || code.spells("=>", at: index - 2)
+        || code.isWord(index - 1, in: "as satisfies extends"))
   }
 
   private func isTrailingComma(_ index: Int) -> Bool {
@@ -183,13 +197,44 @@ struct Fingerprint {
     return beginsValue && !hasComma(after: index, before: close)
   }
 
+  /// True for the other parentheses that Python's formatters add to wrap a line.
+  private func wrapsPython(_ index: Int, of statement: Statement) -> Bool {
+    let (start, next) = (statement.tokens.lowerBound, code.partner(index) + 1)
+    guard isExcerpt, code.language == .python, open.isEmpty, next > index + 2 else { return false }
+    if code.mark(next) == "=" { return code.mark(index - 1) == "=" && code.mark(next + 1) != "=" }
+    let endsValue = next == statement.tokens.upperBound || code.mark(next) == ":" || code.isWord(next, in: "as")
+    return endsValue && (index == start || (index == start + 1 && code.isWord(start, in: "except del yield")))
+  }
+
   // MARK: Strings
+
+  /// Adds a Python string as an f-string that continues the string before it, since formatters join strings that fit on
+  /// a line. Returns false for a token that is neither a string nor a prefix that is left out.
+  private mutating func addJoinedString(_ index: Int, of statement: Statement) -> Bool {
+    func isPrefix(_ at: Int, in words: StaticString) -> Bool {
+      code.isWord(at, in: words) && code.isString(at + 1) && code.touches(at + 1)
+    }
+    let first = isPrefix(index - 1, in: "f b") ? index - 1 : index
+    let before = code.mark(first - 1) == "\\" ? first - 2 : first - 1
+    let continues = before >= statement.tokens.lowerBound && code.isString(before)
+    guard code.isString(index) else { return isPrefix(index, in: continues ? "f b" : "f") }
+    if !continues {
+      digest.add(.token)
+      digest.add(.string)
+      digest.add(0)
+    }
+    addText(contents(of: code.list[index]), unescapesQuotes: true, doublesBraces: !isPrefix(index - 1, in: "f"))
+    return true
+  }
+
+  private func contents(of string: Token) -> Range<Int> {
+    let width = string.end - string.start >= 6 && code.bytes[string.start + 1] == code.bytes[string.start] ? 3 : 1
+    return (string.start + width)..<(string.end - width)
+  }
 
   private mutating func addString(_ token: Token) {
     let (bytes, language) = (code.bytes, code.language)
-    let quote = bytes[token.start]
-    let width = token.end - token.start >= 6 && bytes[token.start + 1] == quote ? 3 : 1
-    let text = (token.start + width)..<(token.end - width)
+    let (quote, text) = (bytes[token.start], contents(of: token))
     let isAlike = quote != "`" && (language == .python || language == .script || language == .lua)
     // In these, only one kind of quote has escapes or interpolation.
     let mayBeAlike = language == .ruby || language == .php || language == .yaml || language == .toml
@@ -202,7 +247,7 @@ struct Fingerprint {
   }
 
   /// Adds text with uniform line ends, and without the indentation that its later lines have in common.
-  private mutating func addText(_ range: Range<Int>, unescapesQuotes: Bool) {
+  private mutating func addText(_ range: Range<Int>, unescapesQuotes: Bool, doublesBraces: Bool = false) {
     let bytes = code.bytes
     var margin = Int.max
     for offset in range where bytes[offset].isBreak {
@@ -221,6 +266,7 @@ struct Fingerprint {
         if bytes[at + 1] == "\\" { digest.add(bytes[at]) }
         at += 1
       }
+      if doublesBraces, bytes[at].isOne(of: "{}") { digest.add(bytes[at]) }
       digest.add(bytes[at])
       at += 1
     }

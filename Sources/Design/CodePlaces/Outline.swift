@@ -1,4 +1,4 @@
-/// A line of code together with the lines onto which it is wrapped. Its references are indices of statements.
+/// A statement, or a part of one before or after a block. Its references are indices of statements.
 struct Statement: Sendable {
   var tokens: Range<Int>
   /// The indentation, raised where needed so that what stands in brackets is deeper than what opens them.
@@ -23,10 +23,22 @@ struct Outline: Sendable {
   let code: Tokens
   private(set) var statements: [Statement] = []
 
+  /// The outline by lines, in which a member of a literal can be a definition.
   init(_ code: Tokens) {
     self.code = code
     split()
     link()
+  }
+
+  /// The outline by brackets, which is the same however the code is wrapped. Nil if the language has none.
+  init?(byBrackets code: Tokens) {
+    guard let statements = BracketSplitter.statements(of: code) else { return nil }
+    self.code = code
+    self.statements = statements
+    link()
+    for index in statements.indices {
+      self.statements[index].depth = self.statements[index].parent.map { self.statements[$0].depth + 1 } ?? 0
+    }
   }
 
   /// The index of the statement that has a token.
@@ -42,9 +54,24 @@ struct Outline: Sendable {
       ? 0..<0 : statements[range.lowerBound].tokens.lowerBound..<statements[range.upperBound - 1].tokens.upperBound
   }
 
-  /// True for `[name]` in a file of settings.
-  func isSection(at token: Int) -> Bool {
-    (code.language == .toml || code.language == .ini) && code.mark(token) == "[" && code.beginsLine(token)
+  /// The statements under which some blocks stand, with their annotations and the earlier branches' conditions.
+  func heads(enclosing blocks: [Range<Int>]) -> [Range<Int>] {
+    var seen: Set<Int> = []
+    var heads: [Range<Int>] = []
+    var waiting = blocks.compactMap { statements[$0.lowerBound].parent }
+    while let index = waiting.popLast() {
+      guard seen.insert(index).inserted else { continue }
+      let statement = statements[index]
+      heads.append(statement.firstAnnotation..<(index + 1))
+      if let next = statement.continued ?? statement.parent { waiting.append(next) }
+    }
+    return heads
+  }
+
+  /// The bytes of some statements, of which there is at least one.
+  func offsets(of range: Range<Int>) -> Range<Int> {
+    let tokens = tokens(of: range)
+    return code.list[tokens.lowerBound].start..<code.list[tokens.upperBound - 1].end
   }
 
   private func isAnnotation(_ range: Range<Int>) -> Bool {
@@ -78,49 +105,15 @@ struct Outline: Sendable {
     for index in 0..<code.count {
       let token = code.list[index]
       let closes = token.partner >= 0 && token.partner < index
-      if index == 0 || (token.indent >= 0 && !isWrapped(at: index, within: open.last?.token)) {
-        base = max(indentation(at: index), open.last.map { $0.depth + (closes ? 0 : 1) } ?? 0)
+      if index == 0 || (token.indent >= 0 && !code.isWrapped(at: index, within: open.last?.token)) {
+        let indent = code.indentation(at: index, after: statements.last?.depth ?? 0)
+        base = max(indent, open.last.map { $0.depth + (closes ? 0 : 1) } ?? 0)
         if let last = statements.last { statements[statements.count - 1].tokens = last.tokens.lowerBound..<index }
         statements.append(Statement(tokens: index..<code.count, depth: base, isInBrackets: !open.isEmpty))
       }
       if token.partner > index { open.append((index, base)) }
       if closes, let last = open.popLast() { base = last.depth }
     }
-  }
-
-  private func indentation(at index: Int) -> Int {
-    let indent = max(0, Int(code.list[index].indent))
-    if code.language == .toml || code.language == .ini { return isSection(at: index) ? 0 : indent + 1 }
-    // A list may stand at the depth of its key.
-    if code.language == .yaml { return 2 * indent + (code.mark(index) == "-" && !code.touches(index + 1) ? 1 : 0) }
-    // Some styles put `private` at the depth of its class.
-    if code.language == .ruby, code.isWord(index, in: "private protected public"), code.beginsLine(index + 1) {
-      return max(indent, statements.last?.depth ?? 0)
-    }
-    return indent
-  }
-
-  /// True if the line that begins with a token belongs to the statement of the line before it.
-  private func isWrapped(at index: Int, within bracket: Int?) -> Bool {
-    let (language, before, first) = (code.language, code.mark(index - 1), code.mark(index))
-    if language == .yaml || language == .json || language == .plain { return false }
-    if before == "\\" { return true }
-    if language == .sql { return before != ";" }
-    if language == .python || language == .toml { return bracket != nil }
-    if language.hasBareText { return false }
-    if let bracket, code.mark(bracket) != "{" {
-      return !(language == .go && code.isWord(bracket - 1, in: "const var type"))
-    }
-    if before == "," { return language.hasEnds && bracket == nil }
-    if before == ";" || before == "{" || first == "}" { return false }
-    if first == "{" { return language.hasBraces && before != "}" }
-    if before == "=" || before == "." || (before == "+" && code.mark(index - 2) != "+") { return true }
-    if code.spells("&&", at: index - 2) || code.spells("||", at: index - 2) { return true }
-    if language == .script, code.spells("=>", at: index - 2) { return true }
-    if first == "." || first == "?" || code.spells("&&", at: index) { return true }
-    // The star of a generator method.
-    if first == "*", before == "}" { return false }
-    return first == "|" || (first.isOne(of: "+-*/:=") && !code.touches(index + 1))
   }
 
   // MARK: Blocks

@@ -165,7 +165,10 @@ let layers: [[Module]] = [
       """
       CouplingAnalysis CouplingRuns Documents Explaining GraphDrawing LabEngine LogPictures LogStories Primitives
       ProgressGraph Reporting Results Stepping Text Tracing
-      """)
+      """),
+    cold(
+      "Formats/LanguageServer",
+      "Checking Documents GraphFile LabEngine Primitives ProgressGraph Remedies Reporting Results Text Tracing"),
   ],
   [
     cold(
@@ -202,8 +205,8 @@ let layers: [[Module]] = [
       "headway",
       """
       ArgumentParser CMalloc CTexts Checking CouplingRuns Curses DesignDiff DesignRules Documents Infrastructure
-      Interchange LabEngine LabUI Lessons LogBench LogStories Observing Primitives ProgressGraph Remedies Reporting
-      Results Screen Searching SessionText SpanChecking Spans Stepping SystemPackage Text Tracing
+      Interchange LabEngine LabUI LanguageServer Lessons LogBench LogStories Observing Primitives ProgressGraph Remedies
+      Reporting Results Screen Searching SessionText SpanChecking Spans Stepping SystemPackage Text Tracing
       """)
   ],
   [
@@ -254,6 +257,7 @@ let tests: [Module] = [
   test("Formats/SpansTests", "LabTesting Spans"),
   test("Formats/ReportingTests", "LabTesting SessionText", data: "Fixtures"),
   test("Formats/InterchangeTests", "LabTesting Interchange", data: "Fixtures"),
+  test("Formats/LanguageServerTests", "LabTesting LanguageServer"),
   test("Terminal/ScreenTests", "LabTesting"),
   test("Terminal/GraphDrawingTests", "LabTesting GraphDrawing GraphFile", data: "Goldens"),
   test("Terminal/LessonsTests", "LabTesting Lessons"),

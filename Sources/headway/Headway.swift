@@ -45,7 +45,10 @@ struct Headway: ParsableCommand {
     CommandGroup(name: "Share", subcommands: [RecordCommand.self, ExportCommand.self, ReplayCommand.self]),
     CommandGroup(name: "CI", subcommands: [DiffCommand.self, MergeCommand.self]),
     CommandGroup(
-      name: "Setup", subcommands: [ConfigCommand.self, KeysCommand.self, SchemaCommand.self, CompletionsCommand.self]),
+      name: "Setup",
+      subcommands: [
+        ConfigCommand.self, KeysCommand.self, SchemaCommand.self, CompletionsCommand.self, ServerCommand.self,
+      ]),
   ]
 
   static let commands = groups.flatMap(\.subcommands)

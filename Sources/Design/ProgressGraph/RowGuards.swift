@@ -201,7 +201,7 @@ public struct RowGuards: Sendable {
     case .serializable: return true
     // MySQL lets the second writer commit, but there a lock also covers a missing row.
     case .repeatableRead: return graph.database != .mysql || graph[read].row?.locks == true
-    case .readCommitted, nil: break
+    case .readCommitted, nil: if isUnderParentLock(read) { return true }
     }
     guard let access = graph[read].row, access.locks, let row = access.declared else { return false }
     // A lock needs a row: one that exists from the start, or one that the read has found.
@@ -209,6 +209,27 @@ public struct RowGuards: Sendable {
     let nesting = graph.nesting(of: write)
     return graph.rows[row].initial != .missing || nesting.contains(where: existing.contains)
       || graph.ends(access.missing) && !nesting.contains(where: access.missing.contains)
+  }
+
+  /// True if the read and all writes of its row first lock one other row, as the items of an order lock the order.
+  private func isUnderParentLock(_ read: StepID) -> Bool {
+    guard let row = graph[read].row?.declared else { return false }
+    return lockedParents(at: read).contains { parent in
+      writes(of: row).allSatisfy { lockedParents(at: $0).contains(parent) }
+    }
+  }
+
+  /// The other rows with the same field that the step's transaction has locked, and that always exist.
+  private func lockedParents(at step: StepID) -> [Int] {
+    guard let transaction = index[step].transaction, let own = graph[step].row else { return [] }
+    return index.steps(of: graph[step].handler).compactMap { lock in
+      guard let access = graph[lock].row, access.locks, let row = access.declared, row != own.declared,
+        access.field == own.field, index[lock].transaction == transaction, index.precedes(lock, step),
+        graph.rows[row].initial != .missing, graph.rows[row].expires == nil,
+        !writes(of: row).contains(where: { if case .set(.missing) = graph[$0].row?.change { true } else { false } })
+      else { return nil }
+      return row
+    }
   }
 
   /// True if both steps are writes or messages of the same transaction.

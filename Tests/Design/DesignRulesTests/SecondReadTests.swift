@@ -42,6 +42,30 @@ import Testing
     #expect(found.filter(["HW202", "HW212"].contains) == codes)
   }
 
+  @Test(arguments: [
+    ("", "", false), (", lock: true", "", true), ("initial: open", "initial: missing", true),
+    ("order: {by: id", "order: {by: other", true), ("{compute: x}", "{write: order, to: missing}", true),
+    ("{compute: x}", "{write: item, to: packed}", true),
+  ])
+  func `a lock on the parent row protects a child that every writer locks it for`(old: String, new: String, races: Bool)
+    throws
+  {
+    let design = """
+      rows:
+        order: {by: id, states: [open], initial: open}
+        item: {by: id, states: [fresh, packed], initial: fresh}
+      nodes:
+        web: {kind: client, do: [{call: shop, retry: 1}, {compute: x}]}
+        shop:
+          concurrency: 4
+          do:
+            - tx: [{read: order, lock: true}, {read: item, is: {packed: [{stop: late}]}}, {write: item, to: packed}]
+              dedup: false
+      """
+    let found = try findings(old.isEmpty ? design : design.replacing(old, with: new))
+    #expect(found.contains { $0.code == "HW212" } == races)
+  }
+
   private let checkout = RuleTwins(
     code: "HW212",
     design: """

@@ -1,4 +1,5 @@
 import DesignRules
+import GraphFile
 import Testing
 
 /// Method: a sweep repairs a queue that loses jobs. Each edit leaves one lost job that the sweep does not send again.
@@ -49,6 +50,21 @@ import Testing
     try RuleTwins(code: code, design: Self.design).expectFinding(afterEach: [
       "{tx: [{write: order}, {write: hook, to: due}]}": "{write: order}, {write: hook, to: due}"
     ])
+  }
+
+  @Test func `a sweep that selects one row and tests another answers the rule`() throws {
+    let design = """
+      rows:
+        letter: {by: id, states: [open, sealed], initial: open}
+        signer: {by: id, states: [asked, signed], initial: asked}
+      nodes:
+        web: {kind: client, do: [{call: api}]}
+        api: {do: [{tx: [{write: signer, to: signed}, {write: log}]}, {send: seals}]}
+        sealer: {trigger: seals, do: [{write: letter, to: sealed}]}
+        beat: {trigger: cron 15m, do: [{scan: signer, in: [signed], do: [{read: letter, is: {open: [{send: seals}]}}]}]}
+      """
+    let findings = RuleBook.judge(try #require(GraphReader.decode(design, file: "a.yaml").graph))
+    withKnownIssue("the proof of a sweep follows one row") { #expect(!findings.contains { $0.code == "HW201" }) }
   }
 
   @Test func `a worker that can give up leaves the saga open`() throws {

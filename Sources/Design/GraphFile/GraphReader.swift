@@ -49,7 +49,8 @@ public enum GraphReader {
     if isShared(root), let key = root.pair("shared")?.key {
       return Diagnostic(
         code: .misplacedKey, message: "a shared file is no design of its own",
-        hint: "name a design that includes it, or remove `shared`", span: source.span(of: key))
+        hint: "name a design that includes it; if there is none, write one, or remove `shared`",
+        span: source.span(of: key))
     }
     return root.pair("include").map {
       Diagnostic(

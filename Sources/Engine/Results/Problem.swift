@@ -73,6 +73,8 @@ public struct Problem: Sendable {
   /// True for an error, also a declared one, and for a warning that has a run of its own.
   package var isProven: Bool { !isWaived && (severity == .error || witness?.violation.isEvidence == true) }
   public var isAboutFile: Bool { if case .file = source { true } else { false } }
+  /// True if the other problems may follow from it, as from a typo or from a design that no longer fits its code.
+  package var comesFirst: Bool { isAboutFile || isDrift && severity == .error }
   public var isBlindSpot: Bool { topic?.isBlindSpot == true }
   public var topic: Diagnostic.Topic? { if case .skippedInput = source { .unread } else { diagnostic?.topic } }
   public var scenario: ScenarioReport? { if case .scenario(let run) = source { run } else { nil } }

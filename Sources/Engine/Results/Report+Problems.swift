@@ -114,12 +114,12 @@ extension ViolationReport {
 }
 
 extension [Problem] {
-  /// Diagnostics about the file come first, because the rest may follow from a typo. Then come errors and warnings,
-  /// each by their mildest cause and with accepted work first, and notes.
+  /// After those that come first: errors and warnings, each by their mildest cause and with accepted work first, and
+  /// then notes.
   public var ranked: [Problem] {
     let ranks = map { problem -> (Int, Int, Int) in
       if problem.severity == .note { return (3, 0, 0) }
-      if problem.isAboutFile { return (0, 0, 0) }
+      if problem.comesFirst { return (0, 0, 0) }
       let isRefused = problem.violation?.ending?.isAccepted == false
       return (problem.severity == .error ? 1 : 2, problem.cause?.rank ?? .max, isRefused ? 1 : 0)
     }
@@ -206,10 +206,14 @@ extension Report {
     }
     // Designs share files, as the Terraform roots of several stages share a module.
     let imported = Set(graphs.filter { $0.imported != nil }.map(\.file))
-    for same in all.indices.filter({ imported.contains(all[$0].design) }).grouped(by: { all[$0].identityInFile }) {
+    let shareable = all.indices.filter {
+      imported.contains(all[$0].design) || all[$0].isDrift && all[$0].isInSharedFile
+    }
+    for same in shareable.grouped(by: { all[$0].identityInFile }) {
       let repeats = same.filter { all[$0].design != all[same[0]].design }
       all[same[0]].sharedWith = repeats.map { all[$0].design }.withoutRepeats
       for index in repeats { all[index].isRepeat = true }
+      all[same[0]].dependences = same.flatMap { all[$0].dependences }.grouped { [$0.safeguard, $0.step] }.map { $0[0] }
     }
     return all + skippedProblems
   }

@@ -60,7 +60,7 @@ struct LintCommand: ParsableCommand {
     report.rulesOff = rules.off
     report.skipped = found.skipped
     let names = FileNames(designs)
-    if confirm { try Confirmation(of: designs).write(isSilent: output.quiet, sparing: files) }
+    if confirm { try Confirmation(of: paths).write(isSilent: output.quiet, sparing: files) }
     for path in designs {
       guard Interruption.signal == nil else {
         report.isComplete = false

@@ -92,7 +92,15 @@ struct FolderScan {
     if let real = GraphPaths.real(path), !repository.contains(real) {
       return .unsupported(reason: "the link leads out of the repository", hint: "name the file to check it")
     }
-    return try? InputKind(named: GraphPaths.name(of: path)) { try InputFile.read(path, limit: GraphInput.sizeLimit) }
+    var bytes: [UInt8] = []
+    let kind = try? InputKind(named: GraphPaths.name(of: path)) {
+      bytes = try InputFile.read(path, limit: GraphInput.sizeLimit)
+      return bytes
+    }
+    guard kind == .other, path.hasSuffix(".yaml") || path.hasSuffix(".yml") else { return kind }
+    // Other tools have `include` too, so only the included file tells a design that has nothing but shared parts.
+    let included = SharedFiles.included(by: bytes).compactMap { GraphPaths.real(GraphPaths.folder(of: path) + $0) }
+    return included.contains { repository.contains($0) && SharedFileUsers.isShared($0) } ? .design : .other
   }
 
   /// False if the stacks are better read one by one: there is only one, or an overlay has taken some of them.
@@ -117,12 +125,13 @@ struct FolderScan {
   }
 
   /// A design that says `shared: true` by mistake must not pass unseen.
-  private mutating func skipUnused(_ shared: [Candidate], by designs: [Candidate]) {
+  private mutating func skipUnused(_ shared: [Candidate], by users: [Candidate]) {
     guard !shared.isEmpty else { return }
-    let included = Set(designs.flatMap { SharedFileUsers.files(includedBy: $0.path) })
+    let included = Set(users.flatMap { SharedFileUsers.files(includedBy: $0.path) })
     skipped += shared.filter { !included.contains(GraphPaths.real($0.path) ?? "") }.map {
       SkippedInput(
-        path: $0.path, reason: "it is shared, and no design here includes it", hint: "name it to check its designs")
+        path: $0.path, reason: "it is shared, and no design here includes it",
+        hint: "check the folder of a design that does, or remove it")
     }
   }
 

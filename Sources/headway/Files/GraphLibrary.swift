@@ -116,7 +116,8 @@ struct GalleryShelves {
     for designs in index.ordered(paths.grouped(by: folder), by: { folder(of: $0[0]) }) {
       let name = folder(of: designs[0])
       let page = FolderPage(in: "\(root)/\(name)")
-      let question = shelf == .library ? questions.first { $0.name == name }?.text : nil
+      let question =
+        shelf == .library ? questions.first { name == $0.name || name.hasPrefix($0.name + "/") }?.text : nil
       var described = GalleryFolder(shelf, name: name, summary: question ?? page.summary)
       described.table = page.table
       if !name.isEmpty, !described.summary.isEmpty { folders.append(described) }

@@ -34,6 +34,14 @@ struct Project {
     }
   }
 
+  /// The absolute path of the lock beside a design or a shared file, or beside its target if that is a link.
+  static func lockPath(of file: String) -> String {
+    let real = GraphPaths.real(file) ?? GraphPaths.place(of: file)
+    let stem = real.hasSuffix(".yaml") ? real.dropLast(5) : real.hasSuffix(".yml") ? real.dropLast(4) : real[...]
+    let isTaken = real.hasSuffix(".yml") && GraphPaths.exists(stem + ".yaml")
+    return (isTaken ? real : String(stem)) + ".lock"
+  }
+
   func read(_ path: String, from start: String) -> CodeDrift.Content {
     guard let real = resolve(path, from: start) else { return .outsideProject }
     if let buffer = buffers[real] { return .bytes(buffer) }

@@ -18,11 +18,16 @@ struct ProjectDesign: Sendable {
       project.resolve($0, from: project.folder)
     }
     func read(_ path: String, from start: String) -> CodeDrift.Reading {
-      if let real = project.resolve(path, from: start) { files.append(real) }
+      // A link can get another target.
+      if let real = project.resolve(path, from: start) { files += [real, GraphPaths.absolute(start + path)] }
       return (GraphPaths.relative(start + path), project.read(path, from: start))
     }
-    drift = CodeDrift(
-      of: loaded, readCode: { read($0, from: project.root) }, readLock: { read($0, from: project.folder) })
+    drift = CodeDrift(of: loaded) {
+      read($0, from: project.root)
+    } readLock: {
+      let lock = Project.lockPath(of: project.folder + $0)
+      return read(GraphPaths.name(of: lock), from: GraphPaths.folder(of: lock))
+    }
     self.loaded = drift.located(loaded)
     self.files = files.withoutRepeats
   }

@@ -20,7 +20,9 @@ enum SharedFileUsers {
   /// All in the project of this shared file, in path order, and from the current folder.
   static func designs(including shared: String) -> [String] {
     let (root, real) = (Project(around: shared).root, GraphPaths.real(shared) ?? shared)
-    let files = FolderWalk(root, listing: GraphPaths.entries).files.filter { $0.hasSuffix(".yaml") }
+    let files = FolderWalk(root, listing: GraphPaths.entries).files.filter {
+      $0.hasSuffix(".yaml") || $0.hasSuffix(".yml")
+    }
     return files.filter { !isShared($0) && self.files(includedBy: $0).contains(real) }.map(GraphPaths.relative)
       .sorted(by: GraphPaths.precedes)
   }
@@ -34,6 +36,6 @@ enum SharedFileUsers {
     let users = edited.flatMap { designs(including: GraphPaths.folder(of: design) + names[$0]) }.withoutRepeats
     let others = users.filter { GraphPaths.real($0) != GraphPaths.real(design) }
     guard !others.isEmpty else { return }
-    Console.message("note: the edit also changes \(Notes.oneLine(enumerated(others))), which `fix` has not checked")
+    Console.message("note: also changed by this edit, and not checked: \(Notes.oneLine(enumerated(others)))")
   }
 }

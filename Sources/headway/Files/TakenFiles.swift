@@ -33,6 +33,7 @@ struct TakenFiles {
   mutating func take(_ path: String, for option: String) throws(CommandFailure) {
     if GraphPaths.exists(path) {
       protect(unexpanded.flatMap { TemplateFolder(of: $0).parts(withOverlay: true) })
+      protect(unexpanded.filter { $0.hasSuffix(".yaml") }.flatMap { ProjectDesign(at: $0)?.files ?? [] })
       unexpanded = []
     }
     let identities = Self.identities(of: path)

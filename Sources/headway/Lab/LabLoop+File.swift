@@ -28,6 +28,10 @@ extension LabLoop {
     successor?.followsSave = true
   }
 
+  func reload() {
+    if let file { goOn(with: file.read()) }
+  }
+
   func goOn(with finding: DesignFile.Finding) {
     switch finding {
     case .stay(let reason): handle(.failed(reason))

@@ -251,9 +251,7 @@ final class LabLoop {
     case .copyRun: return copyRun()
     case .edit(let place): return edit { $0.edit(place, on: terminal) }
     case .editCode(let step): return edit { $0.editCode(of: step, on: terminal) }
-    case .reload:
-      if let file { goOn(with: file.read()) }
-      return
+    case .reload: return reload()
     case .saveSettings: return handle(.failed(ConfigFiles.current.save(state.settings)))
     case .redraw: return terminal.redraw()
     case .suspend: return terminal.suspend()

@@ -137,6 +137,7 @@ struct ObserveCommand: ParsableCommand {
       return nil
     }
     do { try edit.write(beside: path) } catch { return error }
+    SharedFileUsers.noteUnchecked(after: edit.patch, of: path)
     report.graphs[0].spans?.isApplied = true
     return nil
   }

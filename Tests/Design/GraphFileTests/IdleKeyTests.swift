@@ -21,6 +21,7 @@ import Testing
   /// Why a key needs no warning there.
   private static let reasons: [String: [(reason: String, keys: String)]] = [
     "NODE": [
+      ("it ties it to its code", "source"),
       ("it says what the node is", "kind engine work trigger"),
       ("it changes how requests are admitted, timed or failed", "serial latency fails concurrency instances"),
       ("it limits the work, or the line before it", "max_runtime max_waiting max_wait rate"),
@@ -28,10 +29,12 @@ import Testing
       ("it is for the search, the reports or the coupling metrics", "managed team availability"),
     ],
     "CALL": [
+      ("it ties it to its code", "source"),
       ("it changes what follows a slow or failed call", "timeout retry exhausted within on_error breaker"),
       ("it changes how the call is made", "key await reliable cache"),
     ],
     "QUEUE": [
+      ("it ties it to its code", "source"),
       ("it changes how records are stored", "product log fifo dedup retention max_waiting"),
       ("it changes when a record comes again", "lease max_hold late_ack on_crash on_shutdown on_timeout remembers"),
       ("it changes what becomes of a failing record", "backoff max_deliveries counts dlq dlq_expired delays"),

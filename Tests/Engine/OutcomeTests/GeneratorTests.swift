@@ -10,6 +10,9 @@ import Testing
   @Test func `random runs use every key that affects a run`() throws {
     // An overlay is converted to the other keys before it runs. A scenario's `choose` picks a run that seeds draw too.
     var unused = SchemaKeys.all.subtracting(["a graph: from", "a graph: parameters", "a scenario: choose"])
+    // Citations and shared files are resolved before anything runs.
+    unused = unused.filter { !$0.hasSuffix(": source") && !$0.hasPrefix("a handler with a source") }
+      .subtracting(["a graph: include", "a graph: shared"])
     #expect(unused.isSuperset(of: ["`call`: on_error", "a fault: grace", "a reader: batch"]))
     for seed in 0..<UInt64(5_000) where !unused.isEmpty {
       let faults = unused.contains { $0.hasPrefix("a fault") } ? try RandomRun(seed: seed).plan.faults : []

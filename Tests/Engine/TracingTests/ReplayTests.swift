@@ -46,6 +46,15 @@ import Testing
     #expect(try #require(Lab.record(plain, calm, RunOptions(seed: 1, logs: .ideal))).instants.isEmpty)
   }
 
+  @Test func `a timer of a second instance replays`() throws {
+    let (loaded, design) = try graph(
+      "nodes: {job: {trigger: every 1m, instances: 2, do: [{compute: 3m}]}}\nscenarios: {both: {load: 2}}")
+    let plan = try #require(Lab.plan(design, scenario: "both", faults: []))
+    let file = try #require(Lab.record(loaded, plan, RunOptions(seed: 1, logs: .ideal)))
+    let replay = try #require(Lab.replay(file).replay)
+    #expect(replay.divergedAt == nil && replay.steps == file.actions.count)
+  }
+
   @Test func `a lost result replays`() throws {
     let (loaded, design) = try graph("nodes: {web: {kind: client, do: [{do: [{effect: pay}], retry: 1}]}}")
     let fault = try GraphReader.decodeFault("{drop: web/pay}", in: design).get()

@@ -25,9 +25,9 @@ import Testing
     #expect(report.diagnostics.contains { $0.code == name.prefix(5) }, "no \(name.prefix(5)) in:\n\(text)")
   }
 
-  /// Codes without a fixture need input that is no small file: unreadable, huge, or with too many parts.
+  /// Codes without a fixture need input that is no small file: unreadable, huge, with too many parts, or a project.
   @Test func `every code has a fixture`() {
-    let without: Set = ["HW001", "HW005", "HW036", "HW039"]
+    let without: Set = ["HW001", "HW005", "HW036", "HW039", "HW043", "HW044"]
     for code in DiagnosticCode.allCases where !without.contains(code.rawValue) {
       #expect(Self.names.contains { $0.hasPrefix(code.rawValue) }, "\(code)")
     }

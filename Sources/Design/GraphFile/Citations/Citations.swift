@@ -8,7 +8,7 @@ package struct Citations: Sendable {
   /// Indexed like `all`: where a finding goes. Empty until the code has been read.
   package var locations: [CodeLocation?] = []
   /// By line: where each key and value begins, with the positions in `all` of its own or its inherited citations.
-  private var marks: [UInt32: [(column: UInt32, cited: Range<Int>)]] = [:]
+  private var marks: [UInt32: [(column: UInt32, cited: Range<Int>, isScalar: Bool)]] = [:]
   private var mistakes: [(item: Item, mistake: Citation.Mistake)] = []
 
   init() {}
@@ -33,7 +33,10 @@ package struct Citations: Sendable {
   package func positions(at place: Place) -> Range<Int> {
     let before = marks[place.line]?.filter { $0.column <= place.column } ?? []
     // Of two that begin together, the later one is nested in the earlier.
-    return before.reversed().max { $0.column < $1.column }?.cited ?? 0..<0
+    guard let nearest = before.reversed().max(by: { $0.column < $1.column }) else { return 0..<0 }
+    // With an alias, one place stands for several steps, which may inherit different citations.
+    let copies = before.filter { $0.isScalar && $0.column == nearest.column }
+    return Set(copies.map { $0.cited.first.map { all[$0].item.place } }).count > 1 ? 0..<0 : nearest.cited
   }
 
   /// - Parameter line: the text of the span's line.
@@ -80,7 +83,7 @@ package struct Citations: Sendable {
   }
 
   private mutating func mark(_ item: Item, _ cited: Range<Int>) {
-    marks[item.place.line, default: []].append((item.place.column, cited))
+    marks[item.place.line, default: []].append((item.place.column, cited, item.text != nil))
   }
 
   private mutating func add(_ source: Item) -> Range<Int> {

@@ -5,7 +5,7 @@ extension KeyIndex {
   ///
   /// - Parameter path: the keys from the top of a file, with list entries named by their position.
   package static func entry(at path: [String], in root: Item) -> String? {
-    guard let (key, table) = key(at: path[...], in: root, .table(Tables.graph), Respelling(of: root)) else {
+    guard let (key, table) = key(at: path[...], in: root, .table(Tables.graph)) else {
       return nil
     }
     let usual = key.isRequired ? "Required." : key.defaultValue.map { "Default: \($0)." }
@@ -15,21 +15,21 @@ extension KeyIndex {
     return withoutLinks(paragraphs.map { $0.compactMap(\.self).joined(separator: " ") }.joined(separator: "\n\n"))
   }
 
-  private static func key(at path: ArraySlice<String>, in item: Item, _ shape: Shape?, _ reader: Respelling)
+  private static func key(at path: ArraySlice<String>, in item: Item, _ shape: Shape?)
     -> (Table.Key, Table)?
   {
     guard let name = path.first, let child = item.position(of: name).map({ item.children[$0] }) else { return nil }
     switch shape {
     case nil, .scalar: return nil
-    case .list(let inner, _, _), .names(_, let inner, _): return key(at: path.dropFirst(), in: child, inner, reader)
+    case .list(let inner, _, _), .names(_, let inner, _): return key(at: path.dropFirst(), in: child, inner)
     case .table(let table):
       guard let found = table.key(name) else { return nil }
-      return path.count == 1 ? (found, table) : key(at: path.dropFirst(), in: child, found.shape, reader)
+      return path.count == 1 ? (found, table) : key(at: path.dropFirst(), in: child, found.shape)
     case .variants(let variants):
-      return key(at: path, in: item, Respelling.table(of: item, among: variants).map(Shape.table), reader)
-    case .mixed(_, let list, let map): return key(at: path, in: item, item.pairs == nil ? list : map, reader)
-    case .step: return key(at: path, in: item, .variants(StepTables.steps), reader)
-    case .steps: return key(at: path, in: item, .list(.step), reader)
+      return key(at: path, in: item, Respelling.table(of: item, among: variants).map(Shape.table))
+    case .mixed(_, let list, let map): return key(at: path, in: item, item.pairs == nil ? list : map)
+    case .step: return key(at: path, in: item, .variants(StepTables.steps))
+    case .steps: return key(at: path, in: item, .list(.step))
     }
   }
 }

@@ -318,6 +318,10 @@ extension Findings {
         return error(
           .unknownCode, at: item, "`\(text)` is not \(expectation([form]))",
           hint: "it is an anomaly; accept it with `\(entry)`")
+      case .rule where text.uppercased().hasPrefix("HW8"):
+        return error(
+          .unknownCode, at: item, "a waiver cannot accept `\(shortened(text))`, since it would hide every later change",
+          hint: "compare the design with the code, and run `headway lint --confirm`")
       case .anomaly, .rule:
         let codes: [String] = if case .anomaly = form { AnomalyCode.allCases.map(\.rawValue) } else { [] }
         let message = "`\(shortened(text))` is not \(expectation([form]))"

@@ -74,7 +74,7 @@ struct DesignLikeness {
     guard !isForeign else { return false }
     let ownCount = Self.ownKeys.count(where: known.contains)
     // All its nodes may be shared.
-    if unknownCount == 0, known.contains("include"), ownCount > 0 || known.contains("workflow") { return true }
+    if unknownCount == 0, known.contains("include"), ownCount > 0 { return true }
     if unknownCount == 0, known.contains("nodes") || known.contains("headway") { return true }
     if unknownCount == 0, known.contains("name"), ownCount > 0 || known.contains("allow") { return true }
     if ownCount > 1, known.count > unknownCount { return true }

@@ -46,7 +46,8 @@ package struct ReportEntry: Sendable {
     return kind == .rule ? RuleBook.guide(to: lead.code)?.predictedCause : nil
   }
 
-  package var hasNumber: Bool { lead.isOpen && lead.severity != .note }
+  /// `fix` reads no code, and has to count the same entries.
+  package var hasNumber: Bool { lead.isOpen && lead.severity != .note && !lead.isDrift }
 
   /// Both must be entries of one report.
   package func isSame(as other: ReportEntry) -> Bool {
@@ -106,7 +107,7 @@ extension [ReportEntry] {
     let ranks = map { entry -> (Int, Int, Int, Int) in
       let lead = entry.lead
       if lead.severity == .note { return (3, 0, 0, 0) }
-      if lead.isAboutFile { return (0, 0, 0, 0) }
+      if lead.comesFirst { return (0, 0, 0, 0) }
       let standing = lead.cause == nil ? 2 : lead.violation?.ending?.isAccepted == false ? 1 : 0
       let broken = entry.kind == nil ? 0 : Set(entry.problems.flatMap(\.expectations)).count
       return (lead.severity == .error ? 1 : 2, entry.cause?.rank ?? .max, standing, -broken)

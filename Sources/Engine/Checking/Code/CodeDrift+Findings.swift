@@ -13,10 +13,10 @@ extension CodeDrift {
     let drifted = places.grouped(by: \.citation.watchedPlace).compactMap { same in
       (same.first { $0.state == .gone } ?? same.first { $0.state == .changed }).map { finding(at: $0, among: same) }
     }
-    let unconfirmed = places.filter { $0.state == .unconfirmed }.grouped(by: \.lockName).map { own in
+    let unconfirmed = places.filter { $0.state == .unconfirmed }.grouped(by: \.citingFile).map { own in
       let count = counted(Set(own.map(\.citation.watchedPlace)).count, "place")
       return Diagnostic(
-        code: RuleBook.unconfirmedCode, severity: .warning, subject: own[0].lockName,
+        code: RuleBook.unconfirmedCode, severity: .warning, subject: own[0].citingFile,
         message: "the lock lacks \(count) that this file cites, so a change of that code is not noticed",
         hint: "compare the design with the code, and confirm it", span: own[0].span)
     }
@@ -24,7 +24,8 @@ extension CodeDrift {
   }
 
   private func finding(at place: Place, among same: [Place]) -> Diagnostic {
-    let path = "`\(shortened(place.citation.path))`"
+    // The place of the finding has the rest of the path.
+    let path = "`\(shortened(place.citation.path.pieces("/").last ?? ""))`"
     let symbol = place.citation.symbol.map { "`\(shortened($0))`" }
     let (message, position): (String, CodePosition?) =
       switch place.lookup {
@@ -35,7 +36,7 @@ extension CodeDrift {
         )
       case .textGone(let definition):
         ("\(symbol ?? path) no longer has the statement that the design cites", definition)
-      case .gone where place.file == nil: ("the cited file \(path) does not exist", nil)
+      case .gone where place.file == nil: ("the cited file \(path) does not exist at that path", nil)
       case .gone: (symbol.map { "\(path) has no definition of \($0)" } ?? "\(path) lacks the cited statement", nil)
       }
     var span = place.span

@@ -71,6 +71,9 @@ extension Item {
       return mapChildren { $0.removing(key, with: companions, at: step) }
     }
     let rest = pairs.filter { $0.name != key && !companions.contains($0.name) }
-    return map(pairs: key == "tx" ? [Pair(key: word("do"), value: removed)] + rest : rest)
+    return map(pairs: key == "tx" ? [Pair(key: word("do"), value: removed.withoutLocks)] + rest : rest)
   }
+
+  /// A lock lasts only as long as its transaction.
+  private var withoutLocks: Item { (self["read"]?.text == nil ? self : without("lock")).mapChildren(\.withoutLocks) }
 }

@@ -24,7 +24,8 @@ public struct CodeDrift: Sendable {
     let citation: Citation
     /// In the design or a shared file.
     let span: SourceSpan
-    let lockName: String
+    /// The path of that file, from the design's folder.
+    let citingFile: String
     /// The cited file, as it is to be printed; nil if there is none.
     var file: String?
     var lookup = CodeLookup.gone
@@ -35,29 +36,29 @@ public struct CodeDrift: Sendable {
   private(set) var places: [Place] = []
   /// Paths and locks that cannot be used. With one of these, nothing is compared.
   private var mistakes: [Diagnostic] = []
-  /// From the design's folder, one for each of its files.
-  private var lockNames: [String] = []
+  /// The design's own file and its shared files, from its folder.
+  private var files: [String] = []
   var dependences: [Dependence] = []
 
   /// - Parameters:
   ///   - readCode: takes a path from the project's folder.
-  ///   - readLock: takes a path from the design's folder.
+  ///   - readLock: takes the path of the design's own or a shared file, from the design's folder.
   public init(of loaded: LoadedGraph, readCode: (String) -> Reading, readLock: (String) -> Reading) {
     guard loaded.graph != nil, !loaded.isImported else { return }
     let source = loaded.decoded.source
     let ownName = loaded.file.pieces("/").last ?? ""
-    lockNames = loaded.partNames.map { Self.lockName(of: $0.isEmpty ? ownName : $0) }
+    files = loaded.partNames.map { $0.isEmpty ? ownName : $0 }
     var lines = QuotedLines(source: source)
     places = source.citations.all.map { citation in
       let name = source.part(withLine: citation.item.line)?.name ?? ownName
       return Place(
-        citation: citation, span: lines.span(source.span(of: citation.item)), lockName: Self.lockName(of: name))
+        citation: citation, span: lines.span(source.span(of: citation.item)), citingFile: name)
     }
     for positions in Array(places.indices).grouped(by: { places[$0].citation.path }) {
       locate(positions, in: readCode(places[positions[0]].citation.path))
     }
-    for positions in Array(places.indices).grouped(by: { places[$0].lockName }) {
-      compare(positions, with: readLock(places[positions[0]].lockName))
+    for positions in Array(places.indices).grouped(by: { places[$0].citingFile }) {
+      compare(positions, with: readLock(places[positions[0]].citingFile))
     }
   }
 
@@ -90,33 +91,30 @@ public struct CodeDrift: Sendable {
   /// False if a place is gone or a file cannot be used.
   public var canBeConfirmed: Bool { mistakes.isEmpty && !places.contains { $0.state == .gone } }
 
-  /// The locks for the code as it is now, by their paths from the design's folder; nil for a file without citations.
-  public var locks: [(name: String, bytes: [UInt8]?)] {
-    lockNames.map { name in
-      let entries = places.filter { $0.lockName == name }.compactMap { place in
-        place.found.map { (place.citation.watchedPlace, $0.fingerprint) }
-      }
-      return (name, entries.isEmpty ? nil : LockFile(fingerprints: Dictionary(entries) { first, _ in first }).bytes)
-    }
+  /// The lock of one file of the design, for the code as it is now.
+  public struct Lock: Sendable {
+    /// The file that has the citations, from the design's folder.
+    public let citingFile: String
+    /// Nil for a file without citations.
+    public let bytes: [UInt8]?
+    /// Each new or changed place with its lines, so that a person can see whether it is the one that was meant.
+    public let news: [String]
   }
 
-  /// Each new or changed place with its lines, so that a person can see whether it is the one that was meant.
-  public var unconfirmedPlaces: [String] {
-    places.filter { $0.state != .confirmed }.compactMap { place in
-      guard let found = place.found, let file = place.file else { return nil }
-      let lines = found.lines.map { $0.count == 1 ? "\($0.lowerBound)" : "\($0.lowerBound)-\($0.upperBound)" }
-      let symbol = place.citation.symbol.map { " (\(shortened($0)))" } ?? ""
-      return "\(file):\(lines.prefix(8).joined(separator: ","))\(symbol)"
-    }.withoutRepeats
+  public var locks: [Lock] {
+    files.map { name in
+      let own = places.filter { $0.citingFile == name }
+      let entries = own.compactMap { place in place.found.map { (place.citation.watchedPlace, $0.fingerprint) } }
+      let file = LockFile(fingerprints: Dictionary(entries) { first, _ in first })
+      return Lock(
+        citingFile: name, bytes: entries.isEmpty ? nil : file.bytes,
+        news: own.filter { $0.state != .confirmed }.compactMap(\.watchedLines).withoutRepeats)
+    }
   }
 
   public static func isLock(_ bytes: [UInt8]) -> Bool { (try? LockFile(bytes: bytes)) != nil }
 
   // MARK: Reading
-
-  private static func lockName(of file: String) -> String {
-    file.removing(suffix: ".yaml").removing(suffix: ".yml") + ".lock"
-  }
 
   private mutating func locate(_ positions: [Int], in reading: Reading) {
     guard let bytes = bytes(of: reading, named: places[positions[0]].citation.path, citedAt: positions) else { return }
@@ -171,6 +169,13 @@ public struct CodeDrift: Sendable {
 
 extension CodeDrift.Place {
   var found: CodePlace? { if case .found(let place) = lookup { place } else { nil } }
+
+  /// Such as `billing/fares.py:14-23 (charge_fare)`.
+  fileprivate var watchedLines: String? {
+    guard let found, let file else { return nil }
+    let lines = found.lines.map { $0.count == 1 ? "\($0.lowerBound)" : "\($0.lowerBound)-\($0.upperBound)" }
+    return "\(file):\(lines.prefix(8).joined(separator: ","))" + (citation.symbol.map { " (\(shortened($0)))" } ?? "")
+  }
 
   /// Where a finding about the design goes.
   var location: CodeLocation? { found.flatMap { location(of: $0.position) } }

@@ -25,7 +25,7 @@ public final class NodeMachine: Cloneable, Equatable, @unchecked Sendable {
   }
 
   let deployment: Deployment
-  let id: NodeID
+  public let id: NodeID
   /// Which of the node's machines it is, from 0.
   let instance: Int
   /// Its settings, which never change.

@@ -152,11 +152,11 @@ package enum ActionCode {
     }
 
     private func tick(at node: NodeMachine) -> TimerFiring? {
-      guard let handler = UInt16(words[1]), let root = UInt64(words[2]), root >> 40 == 0, let raw = UInt16(words[0]),
+      guard let handler = UInt16(words[1]), let root = UInt64(words[2]), root >> 40 == 0,
         words[3] == "every" || words[3] == "cron", case .tick(HandlerID(raw: handler), _) = RootNumber(root)
       else { return nil }
       let firing = TimerFiring(
-        node: NodeID(raw: raw), handler: HandlerID(raw: handler), root: root, isDurable: words[3] == "every")
+        node: node.id, handler: HandlerID(raw: handler), root: root, isDurable: words[3] == "every")
       return node.has(firing) ? firing : nil
     }
 

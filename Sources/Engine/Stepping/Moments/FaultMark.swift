@@ -26,11 +26,12 @@ struct FaultHistory {
   private(set) var marks: [FaultMark] = []
   private let branch: LabBranch
   private let graph: Graph
-  private let directory: PlaceDirectory
+  @Boxed private var directory: PlaceDirectory
 
   /// Reads only the steps that the timeline marks, because a trace can have a million events.
   init(of branch: LabBranch, through step: Int, in graph: Graph, _ directory: PlaceDirectory) {
-    (self.branch, self.graph, self.directory) = (branch, graph, directory)
+    (self.branch, self.graph) = (branch, graph)
+    self.directory = directory
     var last = -1
     for mark in branch.listed.marks where mark.kind == .fault || mark.kind == .recovery {
       guard mark.step <= step else { break }

@@ -17,6 +17,8 @@ package enum FlowText {
       }
       && !(text.utf8.first.map { "->%~ ".utf8.contains($0) } ?? true) && text.utf8.last != 0x20
     if isPlain { return text }
+    // Single quotes have no escapes, and fold line breaks.
+    if text.utf8.contains(where: { $0 < 0x20 }) { return quotedJSON(text) }
     return "'" + text.split(separator: "'", omittingEmptySubsequences: false).joined(separator: "''") + "'"
   }
 }

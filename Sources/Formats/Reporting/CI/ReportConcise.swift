@@ -19,10 +19,9 @@ public enum ReportConcise {
           line(at: $0.span, .note, entry.words(on: $0.problem), code: $0.problem.diagnostic?.code ?? lead.code)
         }
     }
-    // Designs that share a file have the same findings in it.
-    if report.hasSharedPlaces { lines = lines.withoutRepeats }
     lines += report.shortfalls.map { line(path($0.file, $0.file), nil, $0.severity, $0.words, code: $0.code) }
-    return Array(lines.joined().utf8)
+    // Designs that share a file have the same findings in it.
+    return Array(lines.withoutRepeats.joined().utf8)
   }
 
   /// Every line has a position, so that one pattern reads them all.
@@ -35,8 +34,6 @@ public enum ReportConcise {
 }
 
 extension Report {
-  var hasSharedPlaces: Bool { graphs.contains { $0.includes != nil || $0.sources != nil } }
-
   /// What a check has left undone, for the formats in which an empty list would look like a pass.
   var shortfalls: [(file: String, severity: Severity, words: String, code: String)] {
     let code = VerdictWord.incomplete.rawValue

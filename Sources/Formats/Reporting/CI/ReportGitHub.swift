@@ -15,8 +15,8 @@ public enum ReportGitHub {
     var lines: [String] = []
     var counts: [String] = []
     let all = report.problems
-    var open = all.entries.filter { $0.lead.isOpen && !$0.lead.isFolded }.ranked
-    if report.hasSharedPlaces { open = open.grouped(by: annotation).map { $0[0] } }
+    // Designs that share a file have the same findings in it.
+    let open = all.entries.filter { $0.lead.isOpen && !$0.lead.isFolded }.ranked.grouped(by: annotation).map { $0[0] }
     // Guesses must not use up the room of what was not read.
     let ranked = (0...2).flatMap { rank in
       open.filter { ($0.lead.isBlindSpot ? 0 : $0.lead.isMinorNote ? 2 : 1) == rank }

@@ -117,6 +117,9 @@ public enum ReportMarkdown {
     let places = ([markdownCode(problem.place)] + entry.placeWords.map(markdownSentence)).joined(separator: "; ")
     var lines = ["", "**\(problem.severity.rawValue) \(problem.code)**: \(markdownSentence(entry.heading))", ""]
     lines.append("at \(places)" + (problem.help.map { "; help: \(markdownSentence($0))" } ?? ""))
+    if let code = problem.span?.code { lines += ["", "Code: \(markdownCode(code.words))"] }
+    for words in problem.dependenceLines { lines += ["", "Depends: \(markdownSentence(words))"] }
+    if let command = problem.confirmCommand { lines += ["", "Confirm: \(markdownCode(command))"] }
     if let command = problem.trialCommand { lines += ["", "Again: \(markdownCode(command))"] }
     for finding in entry.problems.compactMap(\.diagnostic) where problem.blame != nil {
       lines += ["", "Rule \(finding.code): \(markdownSentence(finding.message))"]

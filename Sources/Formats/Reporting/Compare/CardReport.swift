@@ -1,3 +1,4 @@
+import Checking
 import CouplingRuns
 import Documents
 import LabEngine
@@ -72,14 +73,22 @@ package enum CardReport {
         if let run = shortfall.defect.run { writer.field("runOptions", options(of: run, on: card)) }
       }
     }
-    writer.field("design", String(decoding: tried.draft.bytes, as: UTF8.self))
+    writer.field("design", text(of: tried.draft.bytes, like: tried.draft.design))
     writer.list("cells", rows.indices.filter { !words.questions[$0].isOccasional }) { writer, row in
       writer.field("question", words.questions[row].rawValue)
       writer.field("text", rows[row].cells[column].text)
       guard let evidence = words.evidence(at: .init(row: row, column: column)) else { return }
       writer.field("runOptions", options(of: evidence.run, on: card))
-      if evidence.text != tried.draft.bytes { writer.field("design", String(decoding: evidence.text, as: UTF8.self)) }
+      if evidence.text != tried.draft.bytes {
+        writer.field("design", text(of: evidence.text, like: tried.draft.design))
+      }
     }
+  }
+
+  /// An edited design as one file: an overlay as it is, and a graph file merged and without its citations.
+  private static func text(of bytes: [UInt8], like design: LoadedGraph) -> String {
+    let isAsStored = design.isImported || design.storedText == design.text
+    return isAsStored ? String(decoding: bytes, as: UTF8.self) : Lab.load(bytes, file: design.file).storedText
   }
 
   private static func options(of run: RunSpecification, on card: DecisionCard) -> String {

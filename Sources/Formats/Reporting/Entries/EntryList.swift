@@ -49,11 +49,11 @@ struct EntryList {
   }
 
   private func write(_ layout: Layout, to text: inout StyledText) {
-    // A mistyped name may be the cause of all the rest.
-    let typos = entries.filter(\.lead.hasMistypedName)
-    for entry in typos { entry.write(.withoutSource, in: report, to: &text) }
+    // A mistyped name or changed code may be the cause of all the rest.
+    let causes = entries.filter { $0.lead.hasMistypedName || $0.lead.isDrift }
+    for entry in causes { entry.write(.withoutSource, in: report, to: &text) }
     for (entry, size) in layout { entry.write(size, in: report, to: &text) }
-    let rest = entries.filter { entry in !(typos + layout.map(\.entry)).contains { $0 === entry } }
+    let rest = entries.filter { entry in !(causes + layout.map(\.entry)).contains { $0 === entry } }
     let ranks = rest.map { $0.cause?.rank ?? (isSpaced ? .max : .min) }
     let width = rest.map { "\($0.lead.severity.rawValue)[\($0.lead.code)] \($0.lineNumber)".count }.max() ?? 0
     for group in rest.indices.sorted(by: { ranks[$0] < ranks[$1] }).map({ rest[$0] }).grouped(by: \.causeWords) {

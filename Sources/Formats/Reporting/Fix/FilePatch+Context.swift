@@ -30,10 +30,21 @@ extension FilePatch {
   /// - Parameter isMove: true adds the lines between nearby changes, which show what a step has passed.
   func linesInContext(of old: [UInt8], isMove: Bool = false) -> [Line] {
     guard hunks.first?.part != nil else { return linesInContext(ofOneFile: old, isMove: isMove) }
-    let contents = Lab.contents(inBundle: old)
     return byFile.flatMap { patch in
       [Line(text: "  \(patch.file):", ink: .accent)]
-        + patch.linesInContext(ofOneFile: contents[patch.hunks[0].part?.position ?? 0], isMove: isMove)
+        + patch.linesInContext(ofOneFile: patch.content(in: old), isMove: isMove)
+    }
+  }
+
+  /// The text of `file`, out of a design's text, which is a bundle if it has shared files.
+  package func content(in design: [UInt8]) -> [UInt8] {
+    hunks.first?.part.map { Lab.contents(inBundle: design)[$0.position] } ?? design
+  }
+
+  /// Such as `line 11`, or `billing.yaml:11` in a shared file; nil if it changes nothing.
+  package var firstLineWords: String? {
+    hunks.first.map {
+      $0.part?.position ?? 0 == 0 ? "line \($0.line)" : "\(file.split(separator: "/").last ?? ""):\($0.line)"
     }
   }
 

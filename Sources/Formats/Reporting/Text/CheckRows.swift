@@ -45,9 +45,11 @@ struct CheckRows {
     text.row("checked", checked.isEmpty || briefExtent != nil ? [] : [extent], .muted)
     let fixable = graphs.filter { $0.fix != nil && $0.verdict(failOn: report.failOn) == .fail }.map(\.file)
     guard let first = fixable.first else { return }
+    // The cited code still has to be confirmed.
+    let subject = graphs.contains { $0.sources?.contains { $0.state != .confirmed } == true } ? "its runs" : "it"
     let level = report.failOn == .error ? "" : " --fail-on \(report.failOn.rawValue)"
     let others = fixable.count > 1 ? ["likewise \(enumerated(Array(fixable.dropFirst()), limit: 4))"] : []
-    text.row("fix", ["`headway fix \(quotedPath(first))\(level)` has edits that make it pass"] + others, .good)
+    text.row("fix", ["`headway fix \(quotedPath(first))\(level)` has edits that make \(subject) pass"] + others, .good)
   }
 
   /// Stands for the row `checked` where lines are scarce; nil where that row is written.

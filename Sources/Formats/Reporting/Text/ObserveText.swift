@@ -64,9 +64,17 @@ struct ObserveText {
 
   private func write(_ patch: FilePatch, of spans: SpanReport, to text: inout StyledText) {
     text.paragraph(
-      "Measured" + (spans.isApplied ? ", and written to " : "; --apply writes this to ") + patch.file + ":", .strong)
+      "Measured" + (spans.isApplied ? ", and written to " : "; --apply writes this to ") + patch.fileWords + ":",
+      .strong)
+    for own in patch.byFile {
+      if patch.byFile.count > 1 { text.line("  \(own.file):", .accent) }
+      write(linesOf: own, isApplied: spans.isApplied, to: &text)
+    }
+  }
+
+  private func write(linesOf patch: FilePatch, isApplied: Bool, to text: inout StyledText) {
     let lines = patch.lines
-    let shown = lines.prefix(detail == .full || spans.isApplied ? .max : Self.mostChangedLines)
+    let shown = lines.prefix(detail == .full || isApplied ? .max : Self.mostChangedLines)
     for line in shown {
       text.add("\(line.number) ", rightAligned: 5, .muted)
       text.line(clipped(line.text, to: 400), line.isAdded ? .good : .bad)

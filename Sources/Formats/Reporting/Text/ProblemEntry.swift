@@ -85,6 +85,7 @@ final class ProblemEntry {
   private var numberSuffix: String { number.flatMap { showsNumber ? " (#\($0))" : nil } ?? "" }
 
   func write(_ size: Size, in report: Report, to text: inout StyledText) {
+    if lead.isDrift { return driftExcerpt(hasSource: size == .full || size == .withSource).write(to: &text) }
     switch size {
     case .full:
       excerpt(hasSource: true, fullNotes(in: report, text.style.glyphs)).write(to: &text)
@@ -106,7 +107,6 @@ final class ProblemEntry {
   }
 
   fileprivate func excerpt(hasSource: Bool, _ notes: [Excerpt.Note]) -> Excerpt {
-    guard !lead.isDrift else { return driftExcerpt(hasSource: hasSource) }
     var span = lead.span
     if !hasSource || lead.diagnostic?.severity == .note { span?.text = "" }
     if case .finding(_, _?) = lead.source, span?.endColumn == 1 { span = nil }
@@ -131,12 +131,12 @@ final class ProblemEntry {
     if !hasSource { span?.text = "" }
     var notes: [Excerpt.Note] = []
     notes.add("cited", lead.span?.code == nil && subject.related.isEmpty ? nil : lead.citingLines)
+    notes.add("in", lead.sharedWith.isEmpty ? nil : enumerated([lead.design] + lead.sharedWith, limit: 6))
     for line in lead.dependenceLines { notes.add("depends", line) }
     notes.add("help", lead.hint)
     notes.add("confirm", lead.confirmCommand, isCommand: true)
     return Excerpt(
-      severity: lead.severity, code: lead.code, message: lead.message, file: file, span: span, notes: notes,
-      remark: numberSuffix)
+      severity: lead.severity, code: lead.code, message: lead.message, file: file, span: span, notes: notes)
   }
 
   private var codeRemark: String? {
@@ -249,7 +249,7 @@ final class ProblemEntry {
   /// All of it in one line of a list, which begins with the number of its line.
   var summary: String {
     let sharedLine = lead.isInSharedFile && lead.blame != nil ? lead.span.map { "at \($0.lineWords)" } : nil
-    let remarks = [sharedLine, lead.span?.code.map { "code: \($0.words)" }, lead.dependences.first?.words]
+    let remarks = [sharedLine, lead.span?.code.map { "code: \($0.words)" }]
     return ([subject.summary] + remarks.compactMap(\.self)).joined(separator: "; ") + numberSuffix
   }
 

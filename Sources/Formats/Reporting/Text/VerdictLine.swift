@@ -62,6 +62,9 @@ struct VerdictLine {
     if passes, report.hasInfrastructure, entries.contains(where: { $0.lead.isOpen && $0.lead.severity == .warning }) {
       details.append("only errors fail, unless you pass --fail-on warning")
     }
+    if entries.contains(where: { $0.lead.isDrift && $0.lead.code != RuleBook.unconfirmedCode }) {
+      details.append("cited code has changed")
+    }
     if let bound = report.boundWords { details.append(bound) }
     if !report.isComplete { details.append("stopped before the end") }
     word = report.verdictWord

@@ -11,7 +11,7 @@ extension Advice {
 
   /// The longest first.
   func descriptions(of edit: DesignEdit) -> [String] {
-    let name = fixName + (edit.patch.hunks.first.map { ", line \($0.line)" } ?? "")
+    let name = fixName + (edit.patch.firstLineWords.map { ", \($0)" } ?? "")
     let withEdits = [changes()] + notes.priceSentences + [notes.mark.capitalizedFirst]
     // With little room, a price matters more than the edit, which the next screen shows.
     let priced = notes.priceSentences.isEmpty ? [] : [[names] + notes.sentences, [names] + notes.priceSentences]

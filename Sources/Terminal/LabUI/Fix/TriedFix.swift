@@ -86,7 +86,7 @@ struct ShownFix: Sendable {
     let before = was.map { [StyledLine("was: \($0)", Style(.muted))] } ?? []
     let updated = zip(graph.scenarios, fix.session.graph.scenarios).filter { $0.outcome != $1.outcome }
     let update = updated.isEmpty ? "" : "updates \(counted(updated.count, "scenario"))"
-    let place = edit.patch.hunks.first.map { "Line \($0.line), " } ?? ""
+    let place = edit.patch.firstLineWords.map { "\($0.hasPrefix("line ") ? $0.capitalizedFirst : $0), " } ?? ""
     let words = place + [edit.brief, update].filter { !$0.isEmpty }.joined(separator: "; ")
     let brief = [StyledLine(words, Style(.good, bold: true))]
     let added = edit.patch.hunks.flatMap(\.added).map {

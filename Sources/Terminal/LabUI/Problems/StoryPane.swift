@@ -242,9 +242,9 @@ extension AppState {
     whatIf.hasEdits || shownFix != nil ? nil : whatIf.design?.citedPlace(of: step)
   }
 
-  /// The step of the story's selected line, if that is in focus and cites code.
+  /// The step of the story's selected line, if the story or its list has the focus, and the step cites code.
   var citedStepOfStory: StepID? {
-    guard focus == .story, let line = panes.story.cursor(at: moment.step) else { return nil }
+    guard focus.isAboutProblems, let line = panes.story.cursor(at: moment.step) else { return nil }
     return panes.story.why?.story.lines[line].site.flatMap { citedPlace(of: $0) == nil ? nil : $0 }
   }
 }

@@ -14,7 +14,7 @@ extension AppState {
       keyName: "Enter", label: label, effect: .command(.change(.write(edit))), refusal: refusal, hint: "write")
     var menu = Menu(title: "Write this to \(edit.patch.fileWords)?", items: [write])
     if refusal != nil {
-      let copy = Command.copy(String(decoding: edit.after, as: UTF8.self))
+      let copy = Command.copy(String(decoding: edit.patch.content(in: edit.after), as: UTF8.self))
       menu.items.append(
         Menu.Item(key: .character("y"), label: "copy the edited file", effect: .command(copy), hint: "copy"))
     }
@@ -25,7 +25,14 @@ extension AppState {
 
   /// The changed lines with a line of context, numbered as in the old file. Added lines have no number.
   static func diffLines(of edit: DesignEdit) -> [StyledLine] {
-    let old = String(decoding: edit.before ?? [], as: UTF8.self).split(omittingEmptySubsequences: false) {
+    edit.patch.byFile.flatMap { patch in
+      let heading = patch.hunks[0].part.map { [StyledLine($0.file, Style(.accent))] } ?? []
+      return heading + diffLines(of: patch, in: patch.content(in: edit.before ?? []))
+    }
+  }
+
+  private static func diffLines(of patch: FilePatch, in before: [UInt8]) -> [StyledLine] {
+    let old = String(decoding: before, as: UTF8.self).split(omittingEmptySubsequences: false) {
       $0 == "\n" || $0 == "\r\n" || $0 == "\r"
     }
     let digits = String(old.count).count
@@ -41,7 +48,7 @@ extension AppState {
       add(number, " ", old[number - 1], .muted)
       next = number + 1
     }
-    for hunk in edit.patch.hunks {
+    for hunk in patch.hunks {
       addContext(hunk.line - 1)
       for (offset, text) in hunk.removed.enumerated() { add(hunk.line + offset, "-", text, .bad) }
       for text in hunk.added { add(nil, "+", text, .good) }

@@ -90,6 +90,7 @@ struct BracketSplitter {
     guard code.beginsLine(index), code.language != .json, !code.isWrapped(at: index, within: nil) else { return false }
     guard code.language.hasBraces else { return !code.spells("&.", at: index) }
     if code.mark(current.start) == "#" { return true }
+    if code.continuesSignature(at: index, from: current.start) { return false }
     // In Rust, a comma ends an arm of `match`.
     let isListed = code.mark(index - 1) == "," && code.language != .rust
     return !isListed && code.mark(index) != ">" && code.list[index].indent <= current.indent

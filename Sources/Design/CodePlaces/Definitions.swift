@@ -2,6 +2,8 @@
 struct Definitions {
   /// The first and last token of a name.
   private typealias Mention = (first: Int, last: Int)
+  /// A defining statement, and the last token of the name in it.
+  private typealias Candidate = (statement: Int, name: Int)
 
   private let outline: Outline
   private let code: Tokens
@@ -72,29 +74,45 @@ struct Definitions {
   }
 
   /// The least deep of those after a keyword, and the least deep declarations unless they are deeper than that.
+  /// Their implementations come first, if they have no body.
   private func choose(from mentions: [Mention]) -> [Int] {
-    var (named, declared) = ([Int](), [Int]())
+    var (named, declared) = ([Candidate](), [Candidate]())
     for (number, mention) in mentions.enumerated() where !qualifiesNext(mention.last) {
       let index = outline.statement(of: mention.first)
       let start = outline.statements[index].tokens.lowerBound
       let first = qualifiedStart(of: mention.first, from: start)
       if code.language.isSettings {
-        if isKey(first, mention.last) { named.append(index) }
+        if isKey(first, mention.last) { named.append((index, mention.last)) }
       } else if followsKeyword(first, mention.last, statement: start) {
-        named.append(index)
+        named.append((index, mention.last))
       } else if number >= 3, mentions[number - 3].first >= max(start, first - Self.reach) {
         // No type repeats the name so often, and reading back from each mention would be slow.
         continue
       } else if isDeclared(mention, qualifiedFrom: first, statement: start) {
-        declared.append(index)
+        declared.append((index, mention.last))
       }
     }
-    func depth(_ index: Int) -> Int { outline.statements[index].depth }
     let namedDepth = named.map(depth).min() ?? .max
     let declaredDepth = min(namedDepth, declared.map(depth).min() ?? .max)
+    let winners = named.filter { depth($0) == namedDepth } + declared.filter { depth($0) == declaredDepth }
     var seen: Set<Int> = []
-    return (named.filter { depth($0) == namedDepth } + declared.filter { depth($0) == declaredDepth })
+    return (implementations(of: winners, among: named + declared) + winners).map { $0.statement }
       .filter { seen.insert($0).inserted }
+  }
+
+  private func depth(_ candidate: Candidate) -> Int { outline.statements[candidate.statement].depth }
+
+  /// The least deep candidates with code, if no winner has code or a value.
+  private func implementations(of winners: [Candidate], among candidates: [Candidate]) -> [Candidate] {
+    let bodies = winners.map { Body(after: $0.name, in: outline) }
+    guard !bodies.contains(.code), !bodies.contains(.value) else { return [] }
+    let all = candidates.map { (candidate: $0, body: Body(after: $0.name, in: outline)) }
+    let coded = all.filter { $0.body == .code }.map { $0.candidate }
+    let least = coded.map(depth).min() ?? .max
+    // A value may implement a function, as in `pay: retry(send)`. It may also be unrelated, so it displaces nothing.
+    let values = all.filter { $0.body == .value || $0.body == .member }.map { $0.candidate }
+    let isFunction = bodies.contains(.signature)
+    return coded.filter { depth($0) == least } + values.filter { isFunction && depth($0) <= least }
   }
 
   // MARK: Qualified names
@@ -220,7 +238,7 @@ struct Definitions {
 
   /// Where the modifiers and the type before a name begin, or nil if anything else stands there.
   private func declarationStart(before first: Int, statement start: Int) -> Int? {
-    var (at, words) = (first - 1, 0)
+    var (at, words, angles) = (first - 1, 0, 0)
     for _ in 0..<Self.reach {
       let mark = code.mark(at)
       // No declaration has so many words in a row.
@@ -234,8 +252,10 @@ struct Definitions {
           return nil
         }
         if at == first - 1, mark.isOne(of: ",.:<") { return nil }
+        angles += mark == ">" ? 1 : mark == "<" ? -1 : 0
       } else if code.isWord(at, in: "return await new throw raise yield if elif else for while with go defer import")
-        || code.isWord(at, in: "from case switch lambda assert not and or in typeof delete using goto extends")
+        || code.isWord(at, in: "from case switch lambda assert not and or in typeof delete using goto")
+        || (angles <= 0 && code.isWord(at, in: "extends"))
       {
         // C# may also hide a member with `new`.
         guard code.isWord(at, in: "new"), code.isWord(at - 1, in: "public protected private") else { return nil }

@@ -14,6 +14,8 @@ struct Lexer {
   private var lineStart = 0
   /// The closing words of the here documents that begin after this line.
   private var awaited: [Range<Int>] = []
+  /// Before this offset no `#` begins a comment, since it may belong to an f-string whose end is in doubt.
+  private var doubtEnd = 0
 
   init(language: Language, bytes: [UInt8]) {
     self.language = language
@@ -115,7 +117,7 @@ struct Lexer {
       let isHint = language == .sql && (bytes.has("/*+", at: offset) || bytes.has("/*!", at: offset))
       if isHint || bytes.has("//go:", at: offset) { add(.verbatim, until: end) } else { offset = end }
     } else if byte == "\"" || byte == "'" || byte == "`" {
-      guard let end = stringEnd(from: offset) else { return false }
+      guard let end = quotedEnd() else { return false }
       add(.string, until: end)
     } else if let end = literalEnd(from: offset) {
       add(.verbatim, until: end)
@@ -124,6 +126,18 @@ struct Lexer {
       return false
     }
     return true
+  }
+
+  /// An f-string with unbalanced braces is read as an ordinary string, and the rest of its line is kept.
+  private mutating func quotedEnd() -> Int? {
+    guard isFormatted(at: offset) else { return stringEnd(from: offset) }
+    let formatted = formattedEnd(from: offset)
+    let end = formatted ?? stringEnd(from: offset)
+    let last = end ?? offset
+    // A doubled brace may have been meant as a field, as in `f"{{d["#"]}}"`.
+    let isInDoubt = formatted == nil || (bytes[at: last] == "#" && (offset..<last).contains { bytes.has("{{", at: $0) })
+    if isInDoubt, last >= doubtEnd { doubtEnd = bytes.lineEnd(from: last) }
+    return end
   }
 
   private mutating func commentEnd() -> Int? {
@@ -147,7 +161,8 @@ struct Lexer {
   private var hashBeginsComment: Bool {
     let (before, next) = (bytes[at: offset - 1], bytes[at: offset + 1])
     return switch language {
-    case .python, .toml, .hcl: true
+    case .python: offset >= doubtEnd
+    case .toml, .hcl: true
     case .ruby, .elixir: next != "{" && !before.isOne(of: "?$\\")
     case .php: next != "["
     case .yaml, .shell: (indent >= 0 || before.isBlank) && !(offset == 0 && next == "!")

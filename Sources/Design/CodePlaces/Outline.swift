@@ -74,28 +74,6 @@ struct Outline: Sendable {
     return code.list[tokens.lowerBound].start..<code.list[tokens.upperBound - 1].end
   }
 
-  private func isAnnotation(_ range: Range<Int>) -> Bool {
-    var at = range.lowerBound
-    if code.language == .python || code.language == .elixir { return code.mark(at) == "@" }
-    guard code.language.hasBraces else { return false }
-    if code.list[at].kind == .verbatim { return code.language == .go }
-    if code.isWord(at, in: "template") { return code.mark(range.upperBound - 1) == ">" }
-    while at < range.upperBound {
-      if code.spells("#[", at: at) || (code.mark(at) == "[" && code.language == .c) {
-        let open = code.mark(at) == "#" ? at + 1 : at
-        guard code.partner(open) > open else { return false }
-        at = code.partner(open) + 1
-      } else if code.mark(at) == "@" {
-        at += 2
-        while code.mark(at).isOne(of: ".:") { at += 2 }
-        if code.mark(at) == "(" { at = max(at, code.partner(at)) + 1 }
-      } else {
-        return false
-      }
-    }
-    return true
-  }
-
   // MARK: Statements
 
   private mutating func split() {
@@ -105,7 +83,7 @@ struct Outline: Sendable {
     for index in 0..<code.count {
       let token = code.list[index]
       let closes = token.partner >= 0 && token.partner < index
-      if index == 0 || (token.indent >= 0 && !code.isWrapped(at: index, within: open.last?.token)) {
+      if index == 0 || (token.indent >= 0 && beginsStatement(index, within: open.last?.token)) {
         let indent = code.indentation(at: index, after: statements.last?.depth ?? 0)
         base = max(indent, open.last.map { $0.depth + (closes ? 0 : 1) } ?? 0)
         if let last = statements.last { statements[statements.count - 1].tokens = last.tokens.lowerBound..<index }
@@ -114,6 +92,11 @@ struct Outline: Sendable {
       if token.partner > index { open.append((index, base)) }
       if closes, let last = open.popLast() { base = last.depth }
     }
+  }
+
+  private func beginsStatement(_ index: Int, within bracket: Int?) -> Bool {
+    !code.isWrapped(at: index, within: bracket)
+      && !code.continuesSignature(at: index, from: statements.last?.tokens.lowerBound ?? 0)
   }
 
   // MARK: Blocks
@@ -144,13 +127,15 @@ struct Outline: Sendable {
   private func firstAnnotation(of index: Int) -> Int {
     guard statements[index].continued == nil, let sibling = statements[index].sibling else { return index }
     let head = statements[sibling].head
-    return isAnnotation(tokens(of: head..<index)) ? statements[head].firstAnnotation : index
+    return code.isAnnotation(tokens(of: head..<index)) ? statements[head].firstAnnotation : index
   }
 
   private func continuedStatement(of index: Int) -> Int? {
     let first = statements[index].tokens.lowerBound
     if code.mark(first).isCloser, code.partner(first) >= 0 { return statement(of: code.partner(first)) }
-    let isBracket = code.mark(first).isCloser || (code.mark(first) == "{" && code.language == .shell)
+    // In Rust, a body follows the last comma of a `where` clause.
+    let mayBeBody = code.language == .shell || (code.language == .rust && code.mark(first - 1) == ",")
+    let isBracket = code.mark(first).isCloser || (code.mark(first) == "{" && mayBeBody)
     let isWord = code.isWord(first, in: continuingWords) && code.mark(first + 1) != "="
     return isBracket || isWord || (code.mark(first) == ">" && code.language.hasBraces)
       ? statements[index].sibling : nil

@@ -19,7 +19,9 @@ import Testing
   private static let pieces: [[UInt8]] =
     ##"a b A def class func impl end else return r R ( ) [ ] { } < > " ' ` """ ''' \ # // /* */ -- ${ #{ \( / %w ~r"##
     .split(separator: " ").map { Array($0.utf8) }
-    + "<<A <<<A $$ [[ @ . :: : ; , = => | - é 👩‍👧 \u{FEFF}".split(separator: " ").map { Array($0.utf8) }
+    + "f\" f' {{ where public <<A <<<A $$ [[ @ . :: : ; , = => | - é 👩‍👧 \u{FEFF}".split(separator: " ").map {
+      Array($0.utf8)
+    }
     + [[10], [10], [10, 32, 32], [13], [13, 10], [32], [32], [9], [0], [0xFF], [0xE2]]
 
   @Test(arguments: "py rb ex lua sh sql cs ts go rs swift kt scala php tf yml toml json ini txt".split(separator: " "))

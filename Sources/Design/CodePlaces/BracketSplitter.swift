@@ -116,7 +116,7 @@ struct BracketSplitter {
     case .c:
       while semicolon < code.count, semicolon < index || code.mark(semicolon) != ";" { semicolon += 1 }
       return semicolon < code.partner(index) && !before.isOne(of: "=([,")
-    default: return false
+    case .python, .ruby, .elixir, .lua, .scala, .shell, .sql, .yaml, .toml, .json, .ini, .plain: return false
     }
   }
 

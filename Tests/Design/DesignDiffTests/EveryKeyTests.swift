@@ -121,9 +121,11 @@ import Testing
 
   @Test func `each key changes the settings and the diff`() {
     let usual = settings(in: graph)
+    // Verbs, triggers and handlers are structure, which `diff` and the export list apart. Kinds need other edits too.
+    // A citation must change neither.
+    let others = ["trigger", "handlers", "kind", "source"]
     for same in places.grouped(by: \.table.noun) {
-      // Verbs and triggers are structure, which `diff` and the export list apart. Kinds need other edits too.
-      for key in Sweep.table(same[0].table.keys) where !key.isRequired && !["trigger", "kind"].contains(key.name) {
+      for key in Sweep.table(same[0].table.keys) where !key.isRequired && !others.contains(key.name) {
         let values = values(of: key.shape)
         var hasEffect = false
         for value in values {
@@ -142,6 +144,12 @@ import Testing
         #expect(
           hasEffect || values.isEmpty || needsOtherKeys(key, in: same[0].table), "\(key.name) of \(same[0].path)")
       }
+    }
+  }
+
+  @Test func `a citation changes nothing in the design`() {
+    for place in places where place.table.key("source") != nil {
+      #expect(edited(place, "source", to: "app.py#run") == graph, "\(place.path)")
     }
   }
 

@@ -74,6 +74,8 @@ enum Exhaustion {
 
   /// Threads of the system, as many as it has processors.
   private struct Threads: Crew {
+    let jobs = ProcessInfo.processInfo.activeProcessorCount
+
     func map<Result: Sendable>(_ count: Int, _ body: @escaping @Sendable (Int) -> Result) -> [Result] {
       let results = Mutex([Result?](repeating: nil, count: count))
       DispatchQueue.concurrentPerform(iterations: count) { position in

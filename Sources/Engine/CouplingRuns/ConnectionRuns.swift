@@ -46,7 +46,8 @@ package struct ConnectionRuns {
   private var graph: Graph { experiments.deployment.graph }
 
   /// Nil if no run without faults comes to the sending step, or the design is too large to measure.
-  package init?(_ connection: Connection, in graph: Graph, _ options: RunOptions, pace: @escaping () -> Pace) {
+  package init?(_ connection: Connection, in graph: Graph, _ options: RunOptions, pace: @escaping @Sendable () -> Pace)
+  {
     guard let experiments = Experiments(graph, options, pace: pace) else { return nil }
     let crossing = experiments.baselines.map(\.run).filter { $0.entries.contains { $0.begins(connection.step) } }
     guard let baseline = crossing.first(where: \.isDone) ?? crossing.first else { return nil }
@@ -97,8 +98,9 @@ package struct ConnectionRuns {
   // MARK: With faults
 
   /// Of the receiver, and of the channel if there is one.
-  package var limits: OutageLimits {
-    OutageLimits(measuring: [.node(connection.to)] + (connection.channel.map { [.channel($0)] } ?? []), in: experiments)
+  package func limits(crew: any Crew) -> OutageLimits {
+    let places: [Edge.End] = [.node(connection.to)] + (connection.channel.map { [.channel($0)] } ?? [])
+    return OutageLimits(measuring: places, in: experiments, crew: crew)
   }
 
   /// A run in which the request or record is sent to the receiver once more than without faults.

@@ -3,6 +3,7 @@ public import LabEngine
 public import Primitives
 public import ProgressGraph
 public import Results
+import Synchronization
 
 /// What each outage and each retry does to a design (docs/coupling.md). What no run has measured is estimated from the
 /// metrics.
@@ -34,7 +35,8 @@ public final class CouplingStudy: Sendable {
     let places = graph.outagePlaces
     var outages: [Edge.End: [OutageLength: [ImpactClaim]]] = [:]
     var radii: [NodeID: OutageRadius] = [:]
-    var experiments = Experiments(graph, options) { pace(outages.count, places.count) }
+    let measured = Atomic(0)
+    var experiments = Experiments(graph, options) { pace(measured.load(ordering: .relaxed), places.count) }
     var retryRuns = experiments.flatMap(RetryRuns.init)
     for place in places where pace(outages.count, places.count) == .goOn {
       if case .node(let node) = place { retryRuns?.retry(node) }
@@ -42,6 +44,7 @@ public final class CouplingStudy: Sendable {
         let long = experiments?.takeDown(place, for: graph.duration(of: .long))
       else { continue }
       outages[place] = [.brief: brief, .long: long]
+      measured.store(outages.count, ordering: .relaxed)
       guard case .node(let node) = place else { continue }
       radii[node] = OutageRadius(
         failing: graph.nodeIDs.filter { $0 == node || long[$0.index].isBlocked },

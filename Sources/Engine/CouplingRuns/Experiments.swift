@@ -10,7 +10,7 @@ import Searching
 /// Repeats the healthy runs of a design with one fault each, and compares.
 ///
 /// The limits count steps and not time, so that what is measured is the same on every machine.
-struct Experiments {
+struct Experiments: Sendable {
   struct Baseline {
     let run: ObservedRun
     let results: WorkResults
@@ -41,16 +41,16 @@ struct Experiments {
   let index: GraphIndex
   let seed: UInt64
   let baselines: [Baseline]
-  private let blankJudge: WorkJudge
-  let pace: () -> Pace
-  private var stepsLeft = Self.mostSteps
+  private let blank: Execution.Blank?
+  let pace: @Sendable () -> Pace
+  private(set) var stepsLeft = Self.mostSteps
 
   private static let mostSteps = 5_000_000
   static let mostStepsOfRun = 200_000
   private static let mostRounds = 100
 
   /// Nil if the design is too large, or its runs without faults do not end or are too long to repeat for every place.
-  init?(_ graph: Graph, _ options: RunOptions, pace: @escaping () -> Pace) {
+  init?(_ graph: Graph, _ options: RunOptions, pace: @escaping @Sendable () -> Pace) {
     guard graph.nodes.count + graph.channels.count <= CouplingStudy.mostPlaces else { return nil }
     let deployment = Deployment(graph, logs: options.logs.deployed)
     let index = GraphIndex(deployment.graph)
@@ -63,12 +63,9 @@ struct Experiments {
     self.index = index
     self.pace = pace
     seed = options.seed
-    blankJudge = WorkJudge(graph: deployment.graph, same: runs.first?.plan.load.same ?? [])
+    blank = runs.first.map { Execution.Blank(deployment, for: $0.plan.load) }
     baselines = runs.map { Baseline(run: $0, results: WorkResults($0, index)) }
   }
-
-  /// True once no further run can be made.
-  var isStopped: Bool { stepsLeft <= 0 || pace() == .stop }
 
   /// Nil if a limit or `pace` cut the run.
   ///
@@ -86,13 +83,14 @@ struct Experiments {
     plan.name = name
     plan.faults = [fault]
     plan.faults[0].text = FaultText(graph: deployment.graph).text(of: fault)
+    let blank = blank?.fits(plan.load) == true ? blank : nil
     for _ in 0..<Self.mostRounds where stepsLeft > 0 {
       let run =
         isObserved || !baseline.run.execution.judge.decisions.isEmpty
         ? ObservedRun(
-          plan, in: deployment, blankJudge: blankJudge, seed: seed, mostSteps: Self.mostStepsOfRun, pace: pace)
+          plan, in: deployment, blank: blank, seed: seed, mostSteps: Self.mostStepsOfRun, pace: pace)
         : ObservedRun(
-          unobserved: plan, in: deployment, blankJudge: blankJudge, seed: seed, mostSteps: Self.mostStepsOfRun,
+          unobserved: plan, in: deployment, blank: blank, seed: seed, mostSteps: Self.mostStepsOfRun,
           pace: pace)
       stepsLeft -= run.steps
       guard run.execution.isComplete else { return nil }

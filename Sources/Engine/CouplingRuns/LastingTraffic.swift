@@ -1,19 +1,15 @@
-import GraphNodes
 import LabEngine
 import Primitives
 import ProgressGraph
 import Properties
-import Results
-import Searching
 
 /// Lets one load of the file go on during an outage, as real traffic does
 /// (Sources/Engine/CouplingRuns/README.md#traffic-that-goes-on).
-final class LastingTraffic {
+struct LastingTraffic: Sendable {
   /// Without a fault.
   let stepsPerRequest: Int
   private let stated: Load
   private let rate: Rate
-  private let runs: JudgedRuns
   /// Up to this length, the design sustains the load without a fault.
   private var sustainedLength: SimDuration
   /// The shortest prolonged load that it does not sustain.
@@ -26,10 +22,9 @@ final class LastingTraffic {
   /// Nil for a burst.
   ///
   /// - Parameter requests: how many the load makes without a fault, in that many `steps`.
-  init?(_ stated: Load, requests: Int, steps: Int, runs: JudgedRuns, mostSteps: Int) {
+  init?(_ stated: Load, requests: Int, steps: Int, mostSteps: Int) {
     guard !stated.isBurst else { return nil }
     self.stated = stated
-    self.runs = runs
     stepsPerRequest = max(1, steps / max(1, requests))
     rate = stated.lastingRate(requests: requests)
     sustainedLength = stated.length
@@ -39,11 +34,15 @@ final class LastingTraffic {
   /// Runs an outage that begins at the peak of the load. Nil if the load cannot go on, or the run was cut.
   ///
   /// The traffic lasts twice as long as the outage, since backoffs and breakers hold work up after its end.
-  func run(_ fault: Fault, lasting outage: SimDuration, addingAtMost requests: Int) -> JudgedRuns.Run? {
+  mutating func run(_ fault: Fault, lasting outage: SimDuration, addingAtMost requests: Int, by runs: inout JudgedRuns)
+    -> JudgedRuns.Run?
+  {
     let longest = stated.length + rate.time(for: requests)
     let load = stated.prolonged(to: min(stated.timeUntilPeak + min(outage, longest) * 2, longest), at: rate)
-    guard isSustained(load), let observed = execute([runs.unlucky(fault)], under: load) else { return nil }
-    guard let run = runs.judge(observed) else {
+    guard isSustained(load, by: runs) else { return nil }
+    let result = stepsLeft > 0 ? runs.run(fault, under: load) : nil
+    stepsLeft -= result?.steps ?? 0
+    guard let run = result?.run else {
       wasCut = true
       return nil
     }
@@ -55,7 +54,7 @@ final class LastingTraffic {
   /// What the runs since the last call do not cover.
   ///
   /// - Parameter subject: what they were for.
-  func takeGaps(of subject: String) -> [String] {
+  mutating func takeGaps(of subject: String) -> [String] {
     defer { (overload, outlasted, wasCut) = (nil, nil, false) }
     let reasons = [
       overload.map { "`\(stated.written)`, since `\($0.written)` fails without a fault" },
@@ -65,24 +64,16 @@ final class LastingTraffic {
   }
 
   /// The file does not state the prolonged load, so a design that cannot sustain it has broken no expectation.
-  private func isSustained(_ load: Load) -> Bool {
+  private mutating func isSustained(_ load: Load, by runs: JudgedRuns) -> Bool {
     if load.length <= sustainedLength { return true }
-    guard load.length < overload?.length ?? .forever, let calm = execute([], under: load) else { return false }
-    let judgement = calm.execution.judgement
-    let breaksExpectation = judgement.expectations.contains { !$0.violatedBy.isEmpty }
-    if breaksExpectation || judgement.requests.contains(where: \.outcome.isOwed) {
-      overload = load
+    guard load.length < overload?.length ?? .forever else { return false }
+    let calm = stepsLeft > 0 ? runs.calmRun(under: load) : nil
+    stepsLeft -= calm?.steps ?? 0
+    guard let isSustained = calm?.isSustained else {
+      wasCut = true
       return false
     }
-    sustainedLength = load.length
-    return true
-  }
-
-  private func execute(_ faults: [Fault], under load: Load) -> ObservedRun? {
-    let run = stepsLeft > 0 ? runs.execute(faults, under: load) : nil
-    stepsLeft -= run?.steps ?? 0
-    if run?.execution.isComplete == true { return run }
-    wasCut = true
-    return nil
+    if isSustained { sustainedLength = load.length } else { overload = load }
+    return isSustained
   }
 }

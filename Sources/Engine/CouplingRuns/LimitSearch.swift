@@ -10,7 +10,7 @@ import Searching
 /// (docs/expectations-reference.md#outage-limits).
 ///
 /// Results are not monotone in the length of an outage, so a limit describes a design and proves nothing.
-struct LimitSearch {
+struct LimitSearch: Sendable {
   /// A moment just before a request uses the place.
   private struct Use {
     let place: Edge.End
@@ -45,9 +45,11 @@ struct LimitSearch {
     var within: RequestOutcome?
   }
 
-  private let runs: JudgedRuns
-  private let traffic: OutageTraffic
-  private var experiments: Experiments
+  private(set) var limits = OutageLimits()
+  /// With all runs so far.
+  @Boxed private(set) var traffic: OutageTraffic
+  @Boxed private var experiments: Experiments
+  private var stepsLeft: Int
   /// Those on which the request is done, and then those on which the design declines it.
   private let paths: [(baseline: Experiments.Baseline, usual: RequestOutcome)]
   /// The lengths that are tried in turn until one hurts. The last is the longest that matters.
@@ -56,10 +58,10 @@ struct LimitSearch {
 
   private var graph: Graph { _read { yield experiments.deployment.graph } }
 
-  init(_ experiments: Experiments, _ traffic: OutageTraffic, runs: JudgedRuns) {
-    self.traffic = traffic
-    self.runs = runs
-    self.experiments = experiments
+  init(at places: [Edge.End], _ experiments: Experiments, _ traffic: OutageTraffic, crew: any Crew) {
+    _traffic = Boxed(wrappedValue: traffic)
+    _experiments = Boxed(wrappedValue: experiments)
+    stepsLeft = experiments.stepsLeft
     let intended = experiments.baselines.compactMap { baseline in
       let requests = baseline.run.execution.judgement.requests.map(\.outcome)
       let usual = requests.first { $0.result != .done } ?? requests.first
@@ -70,9 +72,11 @@ struct LimitSearch {
     let longest = min(enough, experiments.graph.maxOutage ?? .forever)
     isCapped = longest < enough
     ladder = [.milliseconds(10), .seconds(10), .seconds(600), .hours(6)].filter { $0 < longest } + [longest]
+    crew.rehearsing(places.count, on: &self) { $0.add(places[$1]) }
+    limits.shortenBacklogs(in: experiments.graph)
   }
 
-  mutating func add(_ place: Edge.End, to limits: inout OutageLimits) {
+  private mutating func add(_ place: Edge.End) {
     let uses = paths.flatMap { baseline, usual in
       baseline.starts(at: place, for: .zero).map { Use(place: place, baseline: baseline, start: $0, usual: usual) }
     }
@@ -88,17 +92,19 @@ struct LimitSearch {
       }
       shortest = climb(ladder.filter { $0 < length } + [length], at: use)
     }
-    guard let shortest, !experiments.isStopped else { return limits.omitted.append(graph.name(of: place)) }
+    guard let shortest, stepsLeft > 0, experiments.pace() == .goOn else {
+      return limits.omitted.append(graph.name(of: place))
+    }
     let unnoticed = shortest.noticedAt.flatMap { longestUnnoticed(at: $0) }
     var limit = report(shortest, of: place, showing: (unnoticed ?? shortest).shown)
     limit.unnoticed = unnoticed?.length
     limits.measured.append(limit)
-    addMidRequestLimit(of: place, besides: shortest, uses: uses, to: &limits)
-    addLimitUnderLoad(at: first, to: &limits)
+    addMidRequestLimit(of: place, besides: shortest, uses: uses)
+    addLimitUnderLoad(at: first)
   }
 
   /// Replaces the limits of the place, which were added last, if accepted work suffers sooner under a load.
-  private mutating func addLimitUnderLoad(at first: Use, to limits: inout OutageLimits) {
+  private mutating func addLimitUnderLoad(at first: Use) {
     guard let single = limits.measured.last else { return }
     func isOwn(_ limit: OutageLimit) -> Bool { limit.place == single.place && limit.isChannel == single.isChannel }
     let known = limits.all.filter { isOwn($0) && $0.bound == .result && $0.request.isAccepted }
@@ -126,9 +132,7 @@ struct LimitSearch {
   }
 
   /// A refusal at the first use hides what a later one loses, and a node that is `down` finishes the work that it has.
-  private mutating func addMidRequestLimit(
-    of place: Edge.End, besides first: Limit, uses: [Use], to limits: inout OutageLimits
-  ) {
+  private mutating func addMidRequestLimit(of place: Edge.End, besides first: Limit, uses: [Use]) {
     let refuses = first.shown.request.result == .refused
     let crashes = paths.flatMap { baseline, usual in
       baseline.middlesOfLongWork(at: place).map {
@@ -213,11 +217,10 @@ struct LimitSearch {
       let owed = run.requests.first(where: \.isOwed)
       return Trial(length: length, plan: run.plan, request: owed ?? use.usual, isHarmless: owed == nil)
     }
-    let observed = experiments.run(runs.unlucky(fault), on: use.baseline, named: "faults", isObserved: false) {
-      [runs] in
-      _ = runs.judge($0)
-    }
-    guard let observed, let run = runs.judge(observed) else { return nil }
+    guard stepsLeft > 0 else { return nil }
+    let result = traffic.runs.run(fault, on: use.baseline, in: experiments)
+    stepsLeft -= result.steps
+    guard let run = result.run else { return nil }
     let harmed = run.requests.first { !$0.isAsGood(as: use.usual) }
     guard let request = harmed ?? run.requests.first(where: { $0.result != .done }) ?? run.requests.first else {
       return nil

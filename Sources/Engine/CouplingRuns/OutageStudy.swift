@@ -1,36 +1,34 @@
 import GraphNodes
 package import LabEngine
-import Primitives
+package import Primitives
 package import ProgressGraph
 package import Results
 package import Searching
 
 /// The outages that a check runs after its search, and what they show.
-package struct OutageStudy {
+package struct OutageStudy: Sendable {
   package private(set) var limits = OutageLimits()
-  private let runs: JudgedRuns
-
   /// Has only the runs that violate an expectation.
-  package var tally: SearchTally { runs.tally }
+  package let tally: SearchTally
   /// As `SearchReport.outageGaps`.
   package private(set) var gaps: [String]
 
-  package init(of graph: Graph, _ options: RunOptions, pace: @escaping () -> Pace) {
+  package init(of graph: Graph, _ options: RunOptions, crew: any Crew, pace: @escaping @Sendable () -> Pace) {
     let experiments = Experiments(graph, options, pace: pace)
     let deployment = experiments?.deployment ?? Deployment(graph, logs: options.logs.deployed)
-    runs = JudgedRuns(deployment, seed: options.seed, pace: pace)
-    let traffic = OutageTraffic(in: graph, runs: runs, canOweWork: experiments?.canOweWork ?? true)
+    let runs = JudgedRuns(deployment, seed: options.seed, pace: pace)
+    var traffic = OutageTraffic(in: graph, runs: runs, canOweWork: experiments?.canOweWork ?? true)
     gaps = experiments?.emptyPromises ?? []
     // Nothing flows to a dead-letter queue without another fault.
     let places = graph.outagePlaces.filter { if case .channel(let id) = $0 { graph[id].parksFor == nil } else { true } }
-    traffic.rideOut(at: places)
+    traffic.rideOut(at: places, crew: crew)
     if let experiments {
-      var search = LimitSearch(experiments, traffic, runs: runs)
-      for place in places { search.add(place, to: &limits) }
-      limits.shortenBacklogs(in: graph)
+      let search = LimitSearch(at: places, experiments, traffic, crew: crew)
+      (limits, traffic) = (search.limits, search.traffic)
     } else {
       limits.omitted = places.map(graph.name(of:))
     }
+    tally = traffic.runs.tally
     gaps += traffic.takeGaps()
     if deployment.graph.limitingJitters.contains(.full) {
       gaps.append("outages for the unluckiest request in 1,000, since `jitter: full` has no shortest wait")
@@ -39,21 +37,21 @@ package struct OutageStudy {
 }
 
 extension OutageLimits {
-  package init(measuring graph: Graph, _ options: RunOptions, pace: @escaping () -> Pace = { .goOn }) {
-    self = OutageStudy(of: graph, options, pace: pace).limits
+  package init(
+    measuring graph: Graph, _ options: RunOptions, crew: any Crew = OneByOne(),
+    pace: @escaping @Sendable () -> Pace = { .goOn }
+  ) {
+    self = OutageStudy(of: graph, options, crew: crew, pace: pace).limits
   }
 
-  init(measuring places: [Edge.End], in experiments: Experiments) {
-    self.init()
+  init(measuring places: [Edge.End], in experiments: Experiments, crew: any Crew) {
     let runs = JudgedRuns(experiments.deployment, seed: experiments.seed, pace: experiments.pace)
     let traffic = OutageTraffic(in: experiments.graph, runs: runs, canOweWork: experiments.canOweWork)
-    var search = LimitSearch(experiments, traffic, runs: runs)
-    for place in places { search.add(place, to: &self) }
-    shortenBacklogs(in: experiments.graph)
+    self = LimitSearch(at: places, experiments, traffic, crew: crew).limits
   }
 
   /// A stored record waits for its broker as it does for its consumer, while a timeout may run for its request.
-  fileprivate mutating func shortenBacklogs(in graph: Graph) {
+  mutating func shortenBacklogs(in graph: Graph) {
     let index = GraphIndex(graph)
     for limit in measured where !limit.isChannel && limit.bound == .result && limit.run.load == nil {
       guard limit.request.isAccepted, let channel = index.node(named: limit.place).flatMap(graph.soleSource(of:)),

@@ -10,17 +10,17 @@ import Text
 /// Runs outages under the loads that the scenarios of a design state (docs/expectations-reference.md#under-load).
 ///
 /// Its bounds count steps and not time, so that the verdict is the same on every machine.
-final class OutageTraffic {
+struct OutageTraffic: Sendable {
   /// The beginning of an outage in one load.
   struct Moment {
     let load: Load
     let start: SimInstant
-    /// Set if the load goes on during the outage.
-    var lasting: LastingTraffic?
+    /// Set if the load goes on during the outage: its position among the loads.
+    fileprivate var lasting: Int?
   }
 
-  private let runs: JudgedRuns
-  private let graph: Graph
+  var runs: JudgedRuns
+  @Boxed private var graph: Graph
   private let sharedLimits: [SharedLimit]
   /// Those whose accepted work is done without a fault, each with its `WorkResults.uses`.
   private var loads: [(load: Load, uses: [Edge.End: [SimInstant]], lasting: LastingTraffic?)] = []
@@ -28,6 +28,8 @@ final class OutageTraffic {
   private var shortenedLoads: [Load] = []
   private var cutLoads: [Load] = []
   private var gapsOfRidesOut: [String] = []
+  /// The places at which some outage has broken `rides_out`. For lookup only.
+  private var broken: Set<Edge.End> = []
   private let canOweWork: Bool
   /// True if a backlog can reach some node faster than it has slots, so that calls time out in its queue.
   private let canCrowd: Bool
@@ -49,7 +51,7 @@ final class OutageTraffic {
     self.canOweWork = canOweWork
     canCrowd = canOweWork && runs.deployment.parallelCalls.contains { $0.callers > $0.slots }
     self.runs = runs
-    self.graph = graph
+    _graph = Boxed(wrappedValue: graph)
     sharedLimits = SharedLimit.all(in: graph)
     let bounds = graph.channels.compactMap(\.maxWaiting) + graph.nodes.compactMap(\.admission.maxWaiting)
     roomToFill = bounds.filter { $0 <= Self.mostRoomToFill }.max() ?? 0
@@ -83,44 +85,49 @@ final class OutageTraffic {
 
   /// The peak of each load that can go on.
   private func lastingMoments(at place: Edge.End) -> [Moment] {
-    loads.compactMap { load, uses, lasting in
-      guard let lasting, let first = uses[place]?.first else { return nil }
-      return Moment(load: load, start: (first + load.timeUntilPeak).millisecondBefore, lasting: lasting)
+    loads.enumerated().compactMap { position, entry in
+      guard entry.lasting != nil, let first = entry.uses[place]?.first else { return nil }
+      return Moment(load: entry.load, start: (first + entry.load.timeUntilPeak).millisecondBefore, lasting: position)
     }
   }
 
   /// Runs one trial for a limit. Nil if the run was cut.
-  func run(_ fault: Fault, lasting length: SimDuration, at moment: Moment) -> JudgedRuns.Run? {
-    guard let lasting = moment.lasting else { return run(fault, under: moment.load) }
+  mutating func run(_ fault: Fault, lasting length: SimDuration, at moment: Moment) -> JudgedRuns.Run? {
+    guard let position = moment.lasting else { return run(fault, under: moment.load) }
     let added = hasSharedLimits ? Self.mostAddedForLimit + roomToFill : Self.fewestAdded
-    return lasting.run(fault, lasting: length, addingAtMost: added)
+    return loads[position].lasting?.run(fault, lasting: length, addingAtMost: added, by: &runs)
   }
 
   /// Runs each kind of outage that `rides_out` covers. Every place gets one kind before any gets the next.
-  func rideOut(at places: [Edge.End]) {
+  mutating func rideOut(at places: [Edge.End], crew: any Crew) {
     let all = places.flatMap { place in outages(of: place).enumerated().map { (turn: $0, kind: $1, place: place) } }
       .sorted { $0.turn < $1.turn }
-    var broken: Set<Edge.End> = []
-    for (_, kind, place) in all {
-      for moment in moments(at: place) where runs.pace() == .goOn {
-        let run = run(Fault(kind: kind, point: .at(moment.start), text: ""), under: moment.load)
-        if run?.owesWork == true { broken.insert(place) }
-      }
-    }
-    // Prolonged loads are costly, and add nothing where the promise is already broken.
-    for (_, kind, place) in all {
-      guard let length = graph.expectations.outageToRideOut(at: place) else { continue }
-      for moment in lastingMoments(at: place) where !broken.contains(place) && runs.pace() == .goOn {
-        let fault = Fault(kind: kind, point: .at(moment.start), text: "")
-        let added = mostAddedRequests(at: moment, outages: all.count)
-        if moment.lasting?.run(fault, lasting: length, addingAtMost: added)?.owesWork == true { broken.insert(place) }
-      }
-    }
+    crew.rehearsing(all.count, on: &self) { $0.rideOut(all[$1].kind, at: all[$1].place) }
+    crew.rehearsing(all.count, on: &self) { $0.rideOutProlonged(all[$1].kind, at: all[$1].place, outages: all.count) }
     gapsOfRidesOut = takeLastingGaps(of: "`rides_out`")
   }
 
+  private mutating func rideOut(_ kind: FaultKind, at place: Edge.End) {
+    for moment in moments(at: place) where runs.pace() == .goOn {
+      let run = run(Fault(kind: kind, point: .at(moment.start), text: ""), under: moment.load)
+      if run?.owesWork == true { broken.insert(place) }
+    }
+  }
+
+  /// Prolonged loads are costly, and add nothing where the promise is already broken.
+  private mutating func rideOutProlonged(_ kind: FaultKind, at place: Edge.End, outages: Int) {
+    guard let length = graph.expectations.outageToRideOut(at: place) else { return }
+    for moment in lastingMoments(at: place) where !broken.contains(place) && runs.pace() == .goOn {
+      guard let position = moment.lasting else { continue }
+      let fault = Fault(kind: kind, point: .at(moment.start), text: "")
+      let added = mostAddedRequests(at: moment, outages: outages)
+      let run = loads[position].lasting?.run(fault, lasting: length, addingAtMost: added, by: &runs)
+      if run?.owesWork == true { broken.insert(place) }
+    }
+  }
+
   /// What the runs do not cover. Call it once, after those for the limits.
-  func takeGaps() -> [String] {
+  mutating func takeGaps() -> [String] {
     var gaps = overloads.map { "outages under the load `\($0.written)`, which leaves work undone without a fault" }
     gaps += cutLoads.withoutRepeats.map { "some outages under the load `\($0.written)`, which take too many steps" }
     let unloaded = sharedLimits.filter { moments(at: $0.place).isEmpty }.map { $0.words(in: graph) }.withoutRepeats
@@ -144,39 +151,38 @@ final class OutageTraffic {
   /// Without a shared limit there is nothing to fill, so a large design gets fewer requests and stays quick to check.
   private func mostAddedRequests(at moment: Moment, outages: Int) -> Int {
     let most = max(0, Self.mostRequests + roomToFill - (moment.load.isClosed ? 0 : moment.load.count))
-    guard !hasSharedLimits, let lasting = moment.lasting else { return most }
+    guard !hasSharedLimits, let lasting = moment.lasting.flatMap({ loads[$0].lasting }) else { return most }
     return min(most, max(Self.fewestAdded, Self.stepsWithoutSharedLimit / (lasting.stepsPerRequest * outages)))
   }
 
-  private func takeLastingGaps(of subject: String) -> [String] {
-    loads.flatMap { $0.lasting?.takeGaps(of: subject) ?? [] }.withoutRepeats
+  private mutating func takeLastingGaps(of subject: String) -> [String] {
+    loads.indices.flatMap { loads[$0].lasting?.takeGaps(of: subject) ?? [] }.withoutRepeats
   }
 
   /// Nil if the run was cut.
-  private func run(_ fault: Fault, under load: Load) -> JudgedRuns.Run? {
+  private mutating func run(_ fault: Fault, under load: Load) -> JudgedRuns.Run? {
     guard stepsLeft > 0 else {
       cutLoads.append(load)
       return nil
     }
-    return judge(runs.execute([runs.unlucky(fault)], under: load))
+    return charge(runs.run(fault, under: load), under: load)
   }
 
-  private func add(_ load: Load, prolongedSteps: Int) {
+  private mutating func add(_ load: Load, prolongedSteps: Int) {
     let run = ObservedRun(
       RunPlan(name: "load", load: load, faults: [], outcome: nil), in: runs.deployment, seed: runs.seed,
       mostSteps: min(stepsLeft, JudgedRuns.mostStepsUnderLoad), pace: runs.pace)
-    guard let calm = judge(run) else { return }
+    guard let calm = charge(runs.judge(run), under: load) else { return }
     guard !calm.owesWork else { return overloads.append(load) }
     let requests = load.isClosed ? calm.requestCount : load.count
-    let lasting = LastingTraffic(load, requests: requests, steps: run.steps, runs: runs, mostSteps: prolongedSteps)
+    let lasting = LastingTraffic(load, requests: requests, steps: run.steps, mostSteps: prolongedSteps)
     loads.append((load, WorkResults(run, GraphIndex(runs.deployment.graph)).uses, canOweWork ? lasting : nil))
   }
 
-  private func judge(_ run: ObservedRun) -> JudgedRuns.Run? {
-    stepsLeft -= run.steps
-    let judged = runs.judge(run)
-    if judged == nil { cutLoads.append(run.plan.load) }
-    return judged
+  private mutating func charge(_ result: JudgedRuns.Result, under load: Load) -> JudgedRuns.Run? {
+    stepsLeft -= result.steps
+    if result.run == nil { cutLoads.append(load) }
+    return result.run
   }
 
   private func outages(of place: Edge.End) -> [FaultKind] {

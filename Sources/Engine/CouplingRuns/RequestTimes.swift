@@ -16,7 +16,7 @@ package struct RequestTimes: Equatable, Sendable {
   package let finish: SimDuration?
 
   /// Nil if the design is too large to measure, or has no request.
-  package init?(measuring graph: Graph, _ options: RunOptions, pace: @escaping () -> Pace) {
+  package init?(measuring graph: Graph, _ options: RunOptions, pace: @escaping @Sendable () -> Pace) {
     guard let experiments = Experiments(graph, options, pace: pace) else { return nil }
     let runs = experiments.baselines.map(\.run)
     guard let run = runs.first(where: \.isDone) ?? runs.first, let request = run.request else { return nil }

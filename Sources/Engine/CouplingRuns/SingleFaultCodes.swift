@@ -25,7 +25,7 @@ extension CouplingStudy {
   /// The search lets a subscriber with `start: latest` take a position before its outage. In these runs it has none.
   /// Nil if one is cut short.
   private static func codesOfLateStarts(
-    in graph: Graph, _ options: RunOptions, pace: @escaping () -> Pace
+    in graph: Graph, _ options: RunOptions, pace: @escaping @Sendable () -> Pace
   ) -> [AnomalyCode]? {
     let subscribers = graph.nodeIDs.filter { !graph.topicsReadFromLatest(by: $0).isEmpty }
     if subscribers.isEmpty { return [] }

@@ -65,9 +65,12 @@ struct Behavior {
   let afterAnswer: [String]
 
   /// Nil if it was stopped, or the design has no limits.
-  init?(of loaded: LoadedGraph, _ checked: GraphReport, _ options: RunOptions, pace: @escaping () -> Pace) {
+  init?(
+    of loaded: LoadedGraph, _ checked: GraphReport, _ options: RunOptions, crew: any Crew = OneByOne(),
+    pace: @escaping @Sendable () -> Pace
+  ) {
     var report = checked
-    report.measureLimits(of: loaded, options, pace: pace)
+    report.measureLimits(of: loaded, options, crew: crew, pace: pace)
     guard let graph = loaded.graph, let measured = report.limits, measured.omitted.isEmpty,
       let calm = Lab.run(loaded, .calm(of: graph), options, progress: { _ in pace() }).scenarios.first, pace() == .goOn
     else { return nil }

@@ -13,6 +13,8 @@ public struct Progress: Equatable, Sendable {
   public var round: SearchRound?
   /// About how many runs the rounds after `longFaults` take. Set during them, if they are long and nothing has failed.
   public var deepRuns: Int?
+  /// True during the runs for outage limits, which follow the search.
+  public var isMeasuringLimits = false
 
   public init(part: CheckPart, runs: Int, total: Int, states: Int, tried: Int = 0) {
     self.tried = tried

@@ -24,7 +24,10 @@ package struct Mark: Sendable {
   package var file: String { location.file }
 
   /// The marks of the open entries of one design.
-  package static func all(of graph: GraphReport, isChecked: Bool, documents: @escaping DocumentSource) -> [Mark] {
+  /// - Parameter isRunning: true for the first results of a check, which is no finding of its own while it goes on.
+  package static func all(
+    of graph: GraphReport, isChecked: Bool, isRunning: Bool = false, documents: @escaping DocumentSource
+  ) -> [Mark] {
     let report = Report(command: isChecked ? .check : .lint, seed: 1, logs: .replicated, graphs: [graph])
     var locator = Locator(design: graph.file, documents: documents)
     var marks: [Mark] = []
@@ -49,7 +52,9 @@ package struct Mark: Sendable {
       add(lead.code, lead.severity, lines, at: lead.span, of: entry)
       for other in entry.remarksOnOtherPlaces { add(lead.code, .note, [other.words], at: other.span, of: entry) }
     }
-    for gap in report.unfinishedChecks { add(gap.code, gap.severity, [gap.message], at: nil, of: nil) }
+    for gap in report.unfinishedChecks where !isRunning {
+      add(gap.code, gap.severity, [gap.message], at: nil, of: nil)
+    }
     return marks
   }
 

@@ -91,7 +91,7 @@ public struct Simulator<M: Machine>: Sendable {
   private(set) var disks: SeededGenerator
   private(set) var choices: SeededGenerator
   /// With those that `policy` has decided against the draw, so that they repeat the run without it.
-  public private(set) var forced: ForcedChoices
+  public var forced: ForcedChoices
   /// Decides a choice that is not forced, given its machine, its ordinal, and how many it has decided so far. Nil
   /// leaves it to the draw.
   public var policy: (@Sendable (M, OpenChoice<M>, _ ordinal: Int, _ decided: Int) -> Int?)?

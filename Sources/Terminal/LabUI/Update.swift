@@ -63,7 +63,7 @@ extension AppState {
     case .fixChecked(let report): fixTally = ProblemTally(report, faults: 1)
     case .checking(let status, let found):
       problems.status = status
-      if let found { problems.show(found) }
+      if let found { return list(found) }
     case .listed(let report): return list(report)
     case .checked(let report): show(report)
     case .measured(let study): show(study)

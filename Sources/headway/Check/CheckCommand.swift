@@ -113,6 +113,7 @@ struct CheckCommand: ParsableCommand {
       Console.message(
         "note: the check is complete, but --budget ended the search for limits, advice, traces and shorter runs")
     }
+    Phase.printCounts()
     if let shard {
       let part = try part(shard, of: checked, designs, known: desk.known, in: report)
       desk.known?.apply(to: &report, isAll: false)
@@ -183,10 +184,12 @@ struct CheckCommand: ParsableCommand {
         ) { status in
           if let runs = status.deepRuns, shard == nil { line.announce([Self.note(onDeepRuns: runs, of: file)]) }
           line.update(status.words, about: "\(file) (\(position + 1) of \(paths.count))")
+          status.phase.enter()
           return limit.pace(at: status)
         }
         if part.rest != nil {
-          design.drift.findDependences(in: loaded, options.run) {
+          Phase.drift.enter()
+          design.drift.findDependences(in: loaded, options.run, crew: crewOfHelp(crews.faults)) {
             line.update("\(file): finding what depends on the changed code")
             return limit.paceOfTraces()
           }
@@ -205,7 +208,7 @@ struct CheckCommand: ParsableCommand {
           known?.markKnown(in: &report)
           guard budget == nil else { return Checked(report: report, loaded: loaded, drift: drift, awaitsHelp: true) }
           tryDefaults(&report, of: loaded, known: known, crew: crews.faults, limit, line)
-          explain(&report, of: loaded, for: form, limit, line)
+          explain(&report, of: loaded, for: form, crew: crews.faults, limit, line)
         }
         // The graphs of ten thousand files are not held for nothing.
         guard shard != nil else { return Checked(report: report, loaded: save == nil ? nil : loaded, drift: drift) }
@@ -254,7 +257,7 @@ struct CheckCommand: ParsableCommand {
   }
 
   private func explain(
-    _ report: inout GraphReport, of loaded: LoadedGraph, for form: Delivery.Form, _ limit: WorkLimit,
+    _ report: inout GraphReport, of loaded: LoadedGraph, for form: Delivery.Form, crew: any Crew, _ limit: WorkLimit,
     _ line: ProgressLine
   ) {
     // A baseline that is being written will accept the failures.
@@ -269,13 +272,14 @@ struct CheckCommand: ParsableCommand {
       return limit.paceOfTraces()
     }
     if form.printsLimits(ofFailure: hasFailed) {
-      report.measureLimits(of: loaded, engine.run) { [file = loaded.file] in
+      Phase.outageLimits.enter()
+      report.measureLimits(of: loaded, engine.run, crew: crew) { [file = loaded.file] in
         line.update("\(file): measuring outage limits")
         return limit.paceOfTraces()
       }
     }
     guard hasFailed else { return }
-    report.addHelp(for: form, of: loaded, options, failOn: verdict.failOn) { [file = loaded.file] in
+    report.addHelp(for: form, of: loaded, options, failOn: verdict.failOn, crew: crew) { [file = loaded.file] in
       line.update("\(file): looking for a fix")
       return limit.paceOfHelp()
     }
@@ -285,16 +289,16 @@ struct CheckCommand: ParsableCommand {
   private func helped(
     _ all: [Checked?], for form: Delivery.Form, known: Baseline?, _ limit: WorkLimit, _ line: ProgressLine
   ) -> [Checked?] {
-    let workers = crews(graphs: all.count).graphs
+    let (workers, faults) = crews(graphs: all.count)
+    let crew = crewOfHelp(faults)
     let tried = workers.map(all.count) { position -> Checked? in
       guard var design = all[position], design.awaitsHelp, let loaded = design.loaded else { return all[position] }
-      // One trial at a time, so that a bound on states cuts at the same place every time.
-      tryDefaults(&design.report, of: loaded, known: known, crew: OneByOne(), limit, line)
+      tryDefaults(&design.report, of: loaded, known: known, crew: crew, limit, line)
       return design
     }
     return workers.map(all.count) { position in
       guard var design = tried[position], design.awaitsHelp, let loaded = design.loaded else { return tried[position] }
-      explain(&design.report, of: loaded, for: form, limit, line)
+      explain(&design.report, of: loaded, for: form, crew: crew, limit, line)
       design.awaitsHelp = false
       return design
     }
@@ -308,6 +312,11 @@ struct CheckCommand: ParsableCommand {
     let isLong = search.faults > 1 || search.seeds > 0
     if case .states = budget { return (alone, all) }
     return graphs == 1 || isLong ? (alone, all) : (all, alone)
+  }
+
+  /// Under a bound on states, one trial at a time, so that it cuts at the same place every time.
+  private func crewOfHelp(_ workers: Workers) -> Workers {
+    if case .states = budget { Workers(jobs: 1) } else { workers }
   }
 
   private func summary(of report: Report, asked: Int) -> String {

@@ -12,6 +12,7 @@ extension GraphReport {
     of loaded: LoadedGraph, _ options: CheckOptions, known: Baseline?, acceptsFailures: Bool = false, crew: any Crew,
     pace: @escaping @Sendable () -> Pace
   ) {
+    Phase.defaults.enter()
     known?.repeatRandomRuns(of: loaded, options.run, in: &self, pace: pace)
     let count = findings.count + diagnostics.count
     compareReadings(of: loaded, options, pace: pace)

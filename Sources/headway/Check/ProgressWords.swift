@@ -2,7 +2,17 @@ import Reporting
 import Results
 
 extension Progress {
+  var phase: Phase {
+    if isMeasuringLimits { return .outageLimits }
+    return switch part {
+    case .search, .interleavings: .search
+    case .seeds: .randomRound
+    case .scenarios, .replay, .load, .rules, .budgets, .spans: .scenarios
+    }
+  }
+
   var words: String {
+    if isMeasuringLimits { return "measuring outage limits" }
     if let round {
       let place = total > 0 ? ", \(min(runs + 1, total)) of \(total)" : ""
       return "\(round.words)\(place), \(tried) runs" + (states > 0 ? ", \(states) states" : "")

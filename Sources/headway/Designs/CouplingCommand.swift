@@ -48,7 +48,7 @@ struct CouplingCommand: ParsableCommand {
       switch GraphInput.read(path, among: names) {
       case .unreadable(let report): CoupledDesign(unreadable: report)
       case .text(let bytes, let file):
-        CoupledDesign(GraphInput.load(bytes, file: file, from: path), engine.run) { done, all in
+        CoupledDesign(GraphInput.load(bytes, file: file, from: path), engine.run, crew: Workers.all) { done, all in
           line.update(
             "\(file): \(done.map { "outage \($0 + 1) of \(all)" } ?? "measuring outage limits"), \(line.elapsed)")
           return limit.allowsMore() ? .goOn : .stop

@@ -6,6 +6,7 @@ import LabEngine
 import ProgressGraph
 import Reporting
 import Results
+import Searching
 
 /// What changed between two versions of a design.
 struct DiffCommand: ParsableCommand {
@@ -58,9 +59,10 @@ struct DiffCommand: ParsableCommand {
     let line = ProgressLine(isSilent: output.place.quiet)
     // Runs can show a difference that no rated edit names.
     let isSame = report.changes.isEmpty && before.graph == after.graph
-    let outages = Workers(jobs: 2).map(2) { isSame ? nil : Self.measure(designs[$0], limits[$0], line) }
+    let studies = Workers(jobs: 2).map(2) { isSame ? nil : Self.study(designs[$0], limits[$0], line) }
+    let outages = studies.map { $0?.limits }
     let checks = Workers(jobs: 2).map(2) { [depth = depth.chosen ?? .full] in
-      isSame ? nil : Self.check(designs[$0], depth, limits[$0], line)
+      isSame ? nil : Self.check(designs[$0], after: studies[$0], depth, limits[$0], line)
     }
     line.erase()
     if let old = checks[0], let new = checks[1] {
@@ -78,27 +80,32 @@ struct DiffCommand: ParsableCommand {
     if !exitZero, let worst, worst <= failOn { throw CommandFailure.verdict(1) }
   }
 
-  private static func measure(_ loaded: LoadedGraph, _ limit: WorkLimit, _ line: ProgressLine) -> OutageLimits? {
+  private static func study(_ loaded: LoadedGraph, _ limit: WorkLimit, _ line: ProgressLine) -> OutageStudy? {
     guard let graph = loaded.graph, !loaded.searchesForEvidence else { return nil }
-    return OutageLimits(measuring: graph, RunOptions()) { [file = Notes.oneLine(loaded.file)] in
+    return OutageStudy(of: graph, RunOptions(), crew: Workers.all) { [file = Notes.oneLine(loaded.file)] in
       line.update("\(file): measuring outage limits")
       return limit.allowsMore() ? .goOn : .stop
     }
   }
 
-  private static func check(_ loaded: LoadedGraph, _ depth: SearchDepth, _ limit: WorkLimit, _ line: ProgressLine)
-    -> GraphReport
-  {
+  private static func check(
+    _ loaded: LoadedGraph, after study: OutageStudy?, _ depth: SearchDepth, _ limit: WorkLimit, _ line: ProgressLine
+  ) -> GraphReport {
     var options = CheckOptions()
     options.isTraced = false
     options.depth = depth
     options.notesWays = true
     options.isFinal = true
     let file = Notes.oneLine(loaded.file)
-    return Lab.check(loaded, options, crew: Workers(jobs: Workers.processors)) { progress in
+    let progress: @Sendable (Progress) -> Pace = { progress in
       line.update("checking \(file): \(progress.words)")
       return limit.pace(at: progress)
     }
+    var searching = options
+    searching.studiesOutages = false
+    var part = Lab.part(of: loaded, searching, .everything, crew: Workers.all, progress: progress)
+    part.studyOutages(of: loaded, options, from: study, crew: Workers.all, progress: progress)
+    return Lab.join([part], of: loaded, options)
   }
 
   private func load(_ path: String) throws(CommandFailure) -> LoadedGraph {

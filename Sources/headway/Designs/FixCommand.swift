@@ -84,7 +84,9 @@ struct FixCommand: ParsableCommand {
     var files = TakenFiles(reading: [path, GraphPaths.folder(of: path) + Lab.overlayName] + one.inputs)
     let delivery = try Delivery(to: output.place, sparing: &files)
     let loaded = try RunRequest(graph: path, engine.run, colour: output.place.color).loaded
+    Phase.fix.enter()
     let plan = try one.entry.map { try search(loaded, for: $0) } ?? search(loaded)
+    Phase.printCounts()
     guard plan.verdict != .error else {
       throw CommandFailure.cannot("'\(path)' cannot be checked; `headway check \(quotedPath(path))` says why")
     }

@@ -32,20 +32,21 @@ struct LabDesign: Sendable {
     return checking
   }
 
-  /// - Parameter suspects: the faults to try first.
-  func check(faults: Int, suspects: [NamedFault] = [], _ work: LabJob) -> GraphReport {
+  /// - Parameter earlier: the failures of the design before an edit. They are repeated first.
+  func check(faults: Int, after earlier: [ViolationReport] = [], _ work: LabJob) -> GraphReport {
     var checking = checkOptions(faults: faults)
-    checking.firstSites = Set(suspects.compactMap(\.site))
+    checking.earlierFailures = earlier
+    var observer = FindingsObserver { work.publish(.found($0)) }
+    observer.wantsReplays = true
     var report = Lab.check(
-      loaded, checking, regressions: savedRuns, crew: Workers.all,
-      onFindings: FindingsObserver { work.publish(.found($0)) },
+      loaded, checking, regressions: savedRuns, crew: Workers.all, onFindings: observer,
       earlyStop: DepthOption.ofProject == nil ? EarlyStop() : nil
     ) { status in
       work.pace("checking: \(status.words)")
     }
     report.addBlames(of: loaded, options, includesDeclared: true) { work.pace("checking: the cause of each failure") }
     if !report.provenProblems.contains(where: { $0.severity == .error }) {
-      report.measureLimits(of: loaded, options) { work.pace("checking: outage limits") }
+      report.measureLimits(of: loaded, options, crew: Workers.all) { work.pace("checking: outage limits") }
     }
     report.tryDefaultsAfterPass(of: loaded, checking, known: nil, crew: Workers.all) {
       work.pace("checking: the defaults of real clients")

@@ -58,7 +58,7 @@ extension LabLoop {
     if checkedFix == nil {
       let fixed = LabDesign(loaded: edited, options: design.options, path: design.path)
       let result = jobs.poll(.fixCheck(text: edited.text), "checking") { [lastFailures] in
-        .checked(fixed.check(faults: 1, suspects: lastFailures, $0), faults: 1)
+        .checked(fixed.check(faults: 1, after: lastFailures, $0), faults: 1)
       }
       if case .checked(let report, _)? = result { checkedFix = (edited.text, report) }
     }

@@ -45,7 +45,7 @@ extension LabLoop {
 
   private func startCheck(faults: Int, isAutomatic: Bool) {
     jobs.start(.check(faults: faults, isAutomatic: isAutomatic), "checking") { [design, lastFailures] in
-      .checked(design.check(faults: faults, suspects: lastFailures, $0), faults: faults)
+      .checked(design.check(faults: faults, after: lastFailures, $0), faults: faults)
     }
     handle(.checking(.running("checking"), found: nil))
   }
@@ -66,7 +66,7 @@ extension LabLoop {
   private func finishCheck(_ report: GraphReport, faults: Int) {
     let wasAwaited = awaitsCheck
     (checked, awaitsCheck) = ((faults, report), false)
-    lastFailures = report.search?.violations.flatMap(\.faults) ?? []
+    lastFailures = report.search?.violations ?? []
     if wasAwaited { handle(.busy("")) }
     handle(wasAwaited ? .checked(report) : .listed(report))
   }

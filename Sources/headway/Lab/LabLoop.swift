@@ -45,7 +45,7 @@ final class LabLoop {
   /// The last check, by how many faults at a time it tried.
   var checked: (faults: Int, report: GraphReport)?
   /// The faults that failed the last check, with which the check after an edit begins.
-  var lastFailures: [NamedFault] = []
+  var lastFailures: [ViolationReport] = []
   /// True while the user waits for the check that is running.
   var awaitsCheck = false
   /// The check of the design that the fix on the screen would give.

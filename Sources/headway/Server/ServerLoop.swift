@@ -150,8 +150,13 @@ final class ServerLoop {
   private func lookAfterCheck() {
     if let check = runningCheck {
       let result = jobs.takeResult(of: .check)
-      guard case .checked(let report)? = result ?? jobs[.check]?.job.takePartialResult() else { return }
-      workspace.show(check: report, of: check.design)
+      let latest = result ?? jobs[.check]?.job.takePartialResult()
+      if case .found(let report)? = latest {
+        workspace.show(check: report, of: check.design, isRunning: true)
+        hasNews = true
+      }
+      guard case .checked(let report)? = latest else { return }
+      workspace.show(check: report, of: check.design, isRunning: false)
       hasNews = true
       guard result != nil else { return }
       end(check, report.verdictWord.rawValue)
@@ -161,7 +166,9 @@ final class ServerLoop {
       guard let project = workspace.designs[path]?.project, project.loaded.graph != nil else { continue }
       checksBegun += 1
       let title = "checking \(GraphPaths.relative(path))"
-      jobs.start(.check(design: path, number: checksBegun), title) { .checked(project.check(at: path, $0)) }
+      jobs.start(.check(design: path, number: checksBegun), title) { [earlier = workspace.failures[path] ?? []] in
+        .checked(project.check(at: path, after: earlier, $0))
+      }
       log(title)
       if client.showsProgress { outbox += Message.beginning(work: checksBegun, title) }
     }

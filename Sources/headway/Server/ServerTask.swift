@@ -1,8 +1,10 @@
 import Checking
 import LabEngine
 import LanguageServer
+import ProgressGraph
 import Reporting
 import Results
+import Synchronization
 
 /// The work that the language server does in the background.
 enum ServerTask: JobTask {
@@ -26,6 +28,8 @@ enum ServerTask: JobTask {
 
 /// What a job of the server returns or publishes.
 indirect enum ServerResult: Sendable {
+  /// The failures that a search has found so far, and the findings of the rules.
+  case found(GraphReport)
   /// As a partial result, it lacks advice and the remedy.
   case checked(GraphReport)
   case actions([CodeAction])
@@ -33,28 +37,55 @@ indirect enum ServerResult: Sendable {
 
 extension ProjectDesign {
   /// What `headway check` reports, with the story of every failure. Publishes the findings before it looks for help.
-  func check(at path: String, _ work: Job<ServerResult>) -> GraphReport {
+  ///
+  /// - Parameter earlier: the failures of the design before an edit. They are repeated first.
+  func check(at path: String, after earlier: [ViolationReport], _ work: Job<ServerResult>) -> GraphReport {
     let pace: @Sendable () -> Pace = { work.pace() }
-    let options = LabDesign(loaded: loaded, options: RunOptions(), path: path).checkOptions(faults: 1)
+    var options = LabDesign(loaded: loaded, options: RunOptions(), path: path).checkOptions(faults: 1)
+    options.earlierFailures = earlier
     var report = Lab.check(
       loaded, options, regressions: Regressions.runs(beside: .file(path: path)), crew: Workers.all,
+      onFindings: loaded.graph?.takesLongToCheck == true ? observer(options.run, work) : nil,
       earlyStop: DepthOption.ofProject == nil ? EarlyStop() : nil
     ) { _ in pace() }
     guard pace() == .goOn else { return report }
     report.tryDefaultsAfterPass(of: loaded, options, known: nil, crew: Workers.all, pace: pace)
-    report.addBlames(of: loaded, options.run, pace: pace)
-    // The violations of sections have their traces already.
-    if report.search?.sections == nil, var tracer = FailureTracer(loaded, options.run) {
-      tracer.isBrief = true
-      tracer.trace(in: &report, pace: pace)
-    }
+    addStories(to: &report, options.run, pace: pace)
     work.publish(.checked(adding(drift, to: report)))
     if report.verdict(failOn: .error) == .fail {
-      report.addHelp(for: Delivery.Form(format: .sarif), of: loaded, options, failOn: .error, pace: pace)
+      let form = Delivery.Form(format: .sarif)
+      report.addHelp(for: form, of: loaded, options, failOn: .error, crew: Workers.all, pace: pace)
     }
     var drift = drift
-    drift.findDependences(in: loaded, options.run, pace: pace)
+    drift.findDependences(in: loaded, options.run, crew: Workers.all, pace: pace)
     return adding(drift, to: report)
+  }
+
+  /// Publishes the first failures at once, and again whenever their number has doubled, since stories cost runs too.
+  private func observer(_ options: RunOptions, _ work: Job<ServerResult>) -> FindingsObserver {
+    let latest = Mutex((report: Lab.report(on: loaded), published: 0))
+    var observer = FindingsObserver { found in
+      let failing = found.filter { !$0.isDeclared }
+      let (before, published) = latest.withLock { $0 }
+      // The failures of a template are weighed only after its search.
+      guard failing.count >= max(1, 2 * published), !loaded.isImported else { return }
+      latest.withLock { $0.published = failing.count }
+      var report = before
+      report.search = SearchReport(faults: 1, runs: 0, states: 0, isComplete: false, violations: failing)
+      addStories(to: &report, options) { work.pace() }
+      work.publish(.found(adding(drift, to: report)))
+    }
+    observer.beforeSearch = { report in latest.withLock { $0.report = report } }
+    observer.wantsReplays = true
+    return observer
+  }
+
+  private func addStories(to report: inout GraphReport, _ options: RunOptions, pace: @escaping () -> Pace) {
+    report.addBlames(of: loaded, options, pace: pace)
+    // The violations of sections have their traces already.
+    guard report.search?.sections == nil, var tracer = FailureTracer(loaded, options) else { return }
+    tracer.isBrief = true
+    tracer.trace(in: &report, pace: pace)
   }
 
   /// What `headway lint` reports.

@@ -140,7 +140,7 @@ import Testing
   @Test func `a failure is not new if its run fails without the edit too`() throws {
     let loaded = load(mailer)
     let graph = try #require(loaded.graph)
-    let errors = ErrorBaseline(of: graph, idealLogs, failures: [], pace: { .goOn }, findings: { [] })
+    let errors = ErrorBaseline(Reruns(on: graph, idealLogs), failures: [], pace: { .goOn }, findings: { [] })
     let repeated = try #require(check(loaded).search?.violations.first)
     #expect(!errors.isNew(repeated.failure, in: RunSpecification(repeated)))
     #expect(errors.isNew(repeated.failure, in: RunSpecification(faults: [])))

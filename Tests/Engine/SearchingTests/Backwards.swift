@@ -2,6 +2,8 @@ import Primitives
 
 /// Runs the jobs that it has in the opposite order.
 struct Backwards: Crew {
+  let jobs = 4
+
   func map<Result: Sendable>(_ count: Int, _ body: @escaping @Sendable (Int) -> Result) -> [Result] {
     (0..<count).reversed().map(body).reversed()
   }

@@ -75,6 +75,8 @@ import Testing
 
   /// Does everything in the opposite order.
   private struct Backwards: Crew {
+    let jobs = 4
+
     func map<Result: Sendable>(_ count: Int, _ body: @escaping @Sendable (Int) -> Result) -> [Result] {
       (0..<count).reversed().map(body).reversed()
     }

@@ -38,6 +38,8 @@ extension Path {
 
 /// Real threads, so that the tables are raced for.
 struct Threads: Crew {
+  let jobs = 4
+
   func map<Result: Sendable>(_ count: Int, _ body: @escaping @Sendable (Int) -> Result) -> [Result] {
     let results = Mutex([Result?](repeating: nil, count: count))
     DispatchQueue.concurrentPerform(iterations: count) { position in

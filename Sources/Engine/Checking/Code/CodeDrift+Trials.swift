@@ -1,7 +1,7 @@
 import Documents
 import GraphFile
 public import LabEngine
-import Primitives
+public import Primitives
 import ProgressGraph
 public import Results
 import Synchronization
@@ -17,7 +17,7 @@ extension CodeDrift {
   ]
 
   public mutating func findDependences(
-    in loaded: LoadedGraph, _ options: RunOptions, pace: @escaping @Sendable () -> Pace
+    in loaded: LoadedGraph, _ options: RunOptions, crew: any Crew = OneByOne(), pace: @escaping @Sendable () -> Pace
   ) {
     guard let graph = loaded.graph, places.contains(where: \.hasDrifted) else { return }
     let (sources, citations) = (loaded.decoded.sources, loaded.decoded.source.citations)
@@ -29,17 +29,21 @@ extension CodeDrift {
     }.grouped { [$0.safeguard.key, "\(sources.steps[$0.step.id.index].place)"] }.map { $0[0] }.prefix(Self.mostTrials)
     guard !trials.isEmpty, let before = Self.search(loaded, options, pace: pace) else { return }
     let broken = before.expectations.filter(\.isBroken).map(\.name)
-    for (safeguard, step) in trials {
-      let root = sources.root.removing(
-        safeguard.key, with: safeguard.companions, at: sources.steps[step.id.index].place)
+    let weakenings = trials.map { (safeguard: $0.safeguard, place: sources.steps[$0.step.id.index].place) }
+    let failures = crew.map(weakenings.count) { position -> (breaks: [String], violation: ViolationReport)? in
+      let (safeguard, place) = weakenings[position]
+      let root = sources.root.removing(safeguard.key, with: safeguard.companions, at: place)
       let weakened = Lab.load(GraphReader.assemble(root, Findings(source: sources.source)), file: loaded.file)
-      guard var after = Self.search(weakened, options, pace: pace) else { continue }
+      guard var after = Self.search(weakened, options, pace: pace) else { return nil }
       let breaks = after.expectations.filter { $0.isBroken && !broken.contains($0.name) }.map(\.name)
       let mildest = after.search?.violations.firstIndex { $0.expectations.contains(where: breaks.contains) }
-      guard let mildest, var tracer = FailureTracer(weakened, options) else { continue }
+      guard let mildest, var tracer = FailureTracer(weakened, options) else { return nil }
       tracer.isBrief = true
       tracer.trace(violations: [mildest], scenarios: [], in: &after, pace: pace)
-      guard let violation = after.search?.violations[mildest] else { continue }
+      return after.search.map { (breaks, $0.violations[mildest]) }
+    }
+    for ((safeguard, step), failure) in zip(trials, failures) {
+      guard let (breaks, violation) = failure else { continue }
       dependences += step.places.map(subject).withoutRepeats.map {
         Dependence(
           place: $0, safeguard: safeguard.key, step: graph[step.id].label, breaks: breaks, violation: violation)

@@ -13,15 +13,10 @@ struct DefaultSearch: Sendable {
   private var haveRunTogether = true
   private let trial: DefaultTrial
 
-  init(_ defaults: [OpenDefault], _ trial: DefaultTrial, crew: any Crew) {
+  init(_ defaults: [OpenDefault], _ trial: DefaultTrial) {
     self.trial = trial
     let groups = defaults.grouped(by: \.key)
-    for part in crew.map(groups.count, { DefaultSearch(ofOneKey: groups[$0], trial) }) {
-      harmful += part.harmful
-      unfinished += part.unfinished
-      addHarmless(part.harmless)
-      haveRunTogether = haveRunTogether && part.haveRunTogether
-    }
+    add(trial.crew.map(groups.count) { DefaultSearch(ofOneKey: groups[$0], trial) })
     if !haveRunTogether { tryTogether() }
   }
 
@@ -35,22 +30,28 @@ struct DefaultSearch: Sendable {
         rest.append(open)
       }
     }
-    if !rest.isEmpty { bisect(rest) }
+    if !rest.isEmpty { add([DefaultSearch(bisecting: rest, trial, after: nil)]) }
   }
 
-  private mutating func addHarmless(_ defaults: [OpenDefault]) {
-    if !harmless.isEmpty, !defaults.isEmpty { haveRunTogether = false }
-    harmless += defaults
+  /// - Parameter earlier: the failure of a trial with these defaults and others.
+  private init(bisecting defaults: [OpenDefault], _ trial: DefaultTrial, after earlier: DefaultTrial.Failure?) {
+    self.trial = trial
+    switch defaults.count == 1 ? trial.outcome(with: defaults) : trial.quickOutcome(with: defaults, after: earlier) {
+    case .passes: harmless = defaults
+    case .unfinished: unfinished = defaults
+    case .fails(let failure) where defaults.count == 1: harmful = [(defaults, failure)]
+    case .fails(let failure):
+      let halves = [defaults[..<(defaults.count / 2)], defaults[(defaults.count / 2)...]]
+      add(trial.crew.map(2) { DefaultSearch(bisecting: Array(halves[$0]), trial, after: failure) })
+    }
   }
 
-  private mutating func bisect(_ defaults: [OpenDefault]) {
-    switch trial.outcome(with: defaults) {
-    case .passes: addHarmless(defaults)
-    case .unfinished: unfinished += defaults
-    case .fails(let failure) where defaults.count == 1: harmful.append((defaults, failure))
-    case .fails:
-      bisect(Array(defaults[..<(defaults.count / 2)]))
-      bisect(Array(defaults[(defaults.count / 2)...]))
+  private mutating func add(_ parts: [DefaultSearch]) {
+    for part in parts {
+      if !part.haveRunTogether || !harmless.isEmpty && !part.harmless.isEmpty { haveRunTogether = false }
+      harmful += part.harmful
+      unfinished += part.unfinished
+      harmless += part.harmless
     }
   }
 

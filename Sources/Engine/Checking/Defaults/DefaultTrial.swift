@@ -29,13 +29,15 @@ final class DefaultTrial: Sendable {
   private static let slowWorkCode = "HW106"
   private static let deepRunsOfModelDefaults = 2_000
 
+  let crew: any Crew
   private let loaded: LoadedGraph
   private let original: GraphReport
   private let options: CheckOptions
   private let pace: @Sendable () -> Pace
 
   init(
-    of loaded: LoadedGraph, after original: GraphReport, _ checked: CheckOptions, pace: @escaping @Sendable () -> Pace
+    of loaded: LoadedGraph, after original: GraphReport, _ checked: CheckOptions, crew: any Crew,
+    pace: @escaping @Sendable () -> Pace
   ) {
     var options = checked
     options.isTraced = false
@@ -44,13 +46,29 @@ final class DefaultTrial: Sendable {
     options.isFinal = false
     // No command repeats an interleaving.
     options.isExhaustive = false
+    options.earlierFailures = []
+    self.crew = crew
     self.loaded = loaded
     self.original = original
     self.options = options
     self.pace = pace
   }
 
+  /// Its failure is the first one that a single thread comes to, so it is the same for any number of jobs.
   func outcome(with defaults: [OpenDefault]) -> Outcome {
+    let outcome = quickOutcome(with: defaults, after: nil)
+    guard case .fails = outcome, crew.jobs > 1 else { return outcome }
+    return self.outcome(with: defaults, crew: OneByOne(), after: nil)
+  }
+
+  /// Which failure it has depends on the timing of the threads, so no report may show that.
+  ///
+  /// - Parameter earlier: its faults are tried first.
+  func quickOutcome(with defaults: [OpenDefault], after earlier: Failure?) -> Outcome {
+    outcome(with: defaults, crew: crew, after: earlier)
+  }
+
+  private func outcome(with defaults: [OpenDefault], crew: any Crew, after earlier: Failure?) -> Outcome {
     guard pace() == .goOn, let edited = loaded.running(with: defaults) else { return .unfinished }
     let hasFailed = Atomic(false)
     let hasViolation = Atomic(false)
@@ -63,8 +81,9 @@ final class DefaultTrial: Sendable {
     observer.beforeSearch = { report in
       if self.failedScenario(in: report) != nil { hasFailed.store(true, ordering: .relaxed) }
     }
-    // On one thread, so that the first failure is the same for any number of jobs.
-    let report = Lab.check(edited, options(for: defaults), onFindings: observer) { progress in
+    var options = options(for: defaults)
+    options.earlierFailures = [earlier?.violation].compactMap(\.self)
+    let report = Lab.check(edited, options, crew: crew, onFindings: observer) { progress in
       // A failure by poison is easily dismissed, so the other short faults still get their turn.
       let isPastShortFaults = progress.round.map { $0 > .shortFaults } ?? true
       let isDecided = hasFailed.load(ordering: .relaxed) || isPastShortFaults && hasViolation.load(ordering: .relaxed)

@@ -22,7 +22,7 @@ extension GraphReport {
     harmfulDefaults = []
     let open = loaded.decoded.openDefaults
     guard !open.isEmpty else { return add([], to: loaded, rules) }
-    let result = DefaultSearch(open, DefaultTrial(of: loaded, after: self, options, pace: pace), crew: crew)
+    let result = DefaultSearch(open, DefaultTrial(of: loaded, after: self, options, crew: crew, pace: pace))
     let harmful = result.harmful.sorted { $0.defaults[0].node.index < $1.defaults[0].node.index }
     let reported = harmful.flatMap(\.defaults)
     let others = open.filter { !reported.contains($0) }

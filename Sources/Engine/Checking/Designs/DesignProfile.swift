@@ -24,7 +24,7 @@ package struct DesignProfile: Equatable, Sendable {
     options.isTraced = false
     options.isFinal = true
     var report = Lab.check(loaded, options, regressions: regressions, crew: crew) { _ in pace() }
-    report.measureLimits(of: loaded, options.run, pace: pace)
+    report.measureLimits(of: loaded, options.run, crew: crew, pace: pace)
     self.report = report
     coupling = DesignCoupling(of: graph)
     parts = Dictionary(uniqueKeysWithValues: OperatedPart.allCases.map { ($0, $0.count(in: graph)) })

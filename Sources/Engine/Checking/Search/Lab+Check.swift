@@ -46,8 +46,9 @@ public struct CheckOptions: Equatable, Sendable {
   package var skipsRaces = false
   /// Whether the search is followed by an `OutageStudy`.
   package var studiesOutages = true
-  /// The search begins with the faults at these sites.
-  package var firstSites: Set<NamedFault.Site> = []
+  /// Those of an earlier version of the design. The search begins with their faults. Before that, their runs are
+  /// repeated for the `FindingsObserver`. They change nothing in the report of a complete search.
+  package var earlierFailures: [ViolationReport] = []
   /// Whether the report has `SearchReport.harms`.
   package var notesHarms = false
   /// The names of scenarios that are not run.
@@ -81,22 +82,13 @@ public struct CheckOptions: Equatable, Sendable {
     search.stateLimit = stateLimit
     search.mostActions = mostActions
     search.thinsRepeats = mostActions != .max
-    search.firstSites = firstSites
+    search.firstSites = Set(earlierFailures.flatMap(\.faults).compactMap(\.site))
     search.onlySites = onlySites
     search.onlyNodes = onlyNodes
     search.skipsRaces = skipsRaces
     search.notesHarms = notesHarms
     return search
   }
-}
-
-/// A struct and not a closure, so that a trailing closure of `Lab.check` is always its `progress`.
-public struct FindingsObserver: Sendable {
-  let receive: @Sendable ([ViolationReport]) -> Void
-  /// Receives the report so far: after the design rules, and after the saved runs and scenarios.
-  package var beforeSearch: @Sendable (GraphReport) -> Void = { _ in }
-
-  public init(_ receive: @escaping @Sendable ([ViolationReport]) -> Void) { self.receive = receive }
 }
 
 extension Lab {
@@ -130,6 +122,8 @@ extension Lab {
     var report = report(on: loaded)
     guard let graph = loaded.graph else { return GraphPart(rest: share.hasRest ? report : nil) }
     let deployment = Deployment(graph, logs: options.run.logs.deployed)
+    let summary = SearchSummary(deployment: deployment, loaded: loaded, options: options)
+    var onFindings = onFindings
     var reached: Set<Sometimes> = []
     if share.hasRest {
       var tested: Set<String> = []
@@ -138,6 +132,7 @@ extension Lab {
       if let rules = options.rules { applyRules(to: loaded, rules, &report) }
       judgeBudgets(of: loaded, options.rules ?? RuleOptions(), into: &report)
       onFindings?.beforeSearch(report)
+      onFindings = onFindings?.beginning(with: summary.repeatedFailures(progress))
       part.isWhole =
         execute(regressions, on: loaded, into: &report, progress)
         && runScenarios(of: loaded, deployment, options, into: &report, &reached, &tested, progress)
@@ -145,7 +140,6 @@ extension Lab {
       onFindings?.beforeSearch(report)
     }
     var searched: Set<Sometimes> = []
-    let summary = SearchSummary(deployment: deployment, loaded: loaded, options: options)
     if part.isWhole, let search = SectionSearch(loaded, deployment, options) {
       (part.search, searched) = search.run(
         share, findings: part.rest?.findings, crew: crew, onFindings: onFindings, progress)
@@ -165,7 +159,7 @@ extension Lab {
       part.search = part.search.map { summary.addingRandomRound(of: search, after: result, to: $0, progress) }
     }
     if share.hasRest, var slice = part.search {
-      summary.addOutages(to: &slice, progress: progress)
+      summary.addOutages(to: &slice, crew: crew, progress: progress)
       part.search = slice
     }
     if let coverage = part.search?.coverage {
@@ -289,10 +283,12 @@ extension SearchCoverage {
 
 extension GraphReport {
   /// Sets `limits`, for a report that prints them. Only a check that ended early has not measured them yet.
-  public mutating func measureLimits(of loaded: LoadedGraph, _ options: RunOptions, pace: @escaping () -> Pace) {
+  public mutating func measureLimits(
+    of loaded: LoadedGraph, _ options: RunOptions, crew: any Crew = OneByOne(), pace: @escaping @Sendable () -> Pace
+  ) {
     // The steps of a template without expectations are guesses.
     guard let graph = loaded.graph, search?.faults ?? 0 > 0, !loaded.searchesForEvidence else { return }
-    limits = search?.limits ?? OutageLimits(measuring: graph, options, pace: pace)
+    limits = search?.limits ?? OutageLimits(measuring: graph, options, crew: crew, pace: pace)
   }
 
   /// Where an expectation stands in the list: at its end, if only a run that broke it told of it.

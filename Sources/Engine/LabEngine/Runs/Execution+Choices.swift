@@ -14,6 +14,10 @@ extension Execution {
     }
   }
 
+  /// Goes on as if it had begun with these choices. Precondition: they name no branches, and differ from its own only
+  /// in choices that are still to come.
+  package mutating func replaceChoices(with choices: ForcedChoices) { simulator.forced = choices }
+
   /// Takes the branches that the choices name.
   mutating func follow(_ choices: ForcedChoices) {
     simulator.policy = { [graph = deployment.graph] machine, choice, _, decided in

@@ -56,16 +56,19 @@ package struct Execution: Sendable {
   var loops: Boxed<LoopSkipper>?
   /// The rounds of an endless redelivery that were counted but not executed.
   package internal(set) var skippedRounds = 0
+  /// Those that `ActionCount` does not have yet.
+  private var hurriedActions = 0
   package var recoveryMode = RecoveryMode.ifItFails
   /// Nil until the run has come to rest.
   var recovery: Boxed<RecoveryState>?
 
-  /// - Parameter blankJudge: a judge of this deployment and load that has seen nothing, to save building another.
+  /// - Parameter blank: one of this deployment that fits the load, to save building its parts again.
   package init(
     _ deployment: Deployment, load: Load, faults: [Fault], choices: ForcedChoices = .none, seed: UInt64,
-    blankJudge: WorkJudge? = nil
+    blank: Blank? = nil
   ) {
-    let deployment = deployment.sharing(load.same, isMeasured: load.isMeasured)
+    precondition(blank?.fits(load) != false, "the judge and the machines depend on the load")
+    let deployment = (blank?.deployment ?? deployment.sharing(load.same, isMeasured: load.isMeasured))
       .answering(after: choices.responseTimes(in: deployment.graph))
     self.deployment = deployment
     self.faults = faults
@@ -74,14 +77,16 @@ package struct Execution: Sendable {
     benchDriver = BenchDriver(deployment).map { Boxed(wrappedValue: $0) }
     stepLimit = Self.stepLimit(with: load)
     depthLimit = deployment.graph.handlers.count + 100
-    judging = .one(blankJudge ?? WorkJudge(graph: deployment.graph, same: load.same))
+    judging = .one(blank?.judge ?? WorkJudge(graph: deployment.graph, same: load.same))
     horizon = Horizon(deployment, load: load)
     patience = Patience(with: load, in: deployment.graph, lastTrigger: horizon.start)
     let planner = FaultPlanner(deployment: deployment)
     let planned = faults.map { planner.plan($0) }
     witness = FaultWitness(deployment, faults: zip(faults, planned).map { ($0, $1 != nil) })
+    // People who answer at other times make another deployment.
+    let cluster = blank.flatMap { $0.deployment === deployment ? $0.cluster : nil } ?? Cluster(deployment)
     simulator = Simulator(
-      Cluster(deployment), timing: TimingProfile(network: deployment.graph.networkLatency), seed: seed,
+      cluster, timing: TimingProfile(network: deployment.graph.networkLatency), seed: seed,
       actions: Self.actions(of: load, in: deployment), faults: planned.compactMap { $0 },
       groups: Self.groups(of: deployment), choices: choices)
     if !choices.branches.isEmpty { follow(choices) }
@@ -133,6 +138,7 @@ package struct Execution: Sendable {
       switch simulator.advance(until: limit) {
       case .rested(let rest): endUnlessExtended(rest, beyond: limit)
       case .acted(let action):
+        ActionCount.add(1)
         observeAction(skipsRoutine: false)
         if benchDriver != nil { followOnBench(action) }
         return action
@@ -155,7 +161,13 @@ package struct Execution: Sendable {
     atStep last: Int = .max, after end: SimInstant = .distantFuture, pace: () -> Pace = { .goOn }
   ) {
     while simulator.steps < last, simulator.now <= end, hurry(pace: pace) {}
+    slowDown()
+  }
+
+  /// Ends a series of `hurry`.
+  mutating func slowDown() {
     simulator.slowDown()
+    ActionCount.add(exchange(&hurriedActions, with: 0))
   }
 
   /// Does the next action by `Simulator.hurry`, and returns false if there is none.
@@ -164,6 +176,7 @@ package struct Execution: Sendable {
     while mayGoOn(pace: pace) {
       let limit = limit
       guard let rest = simulator.hurry(until: limit, tellsDetails: judgesWork, keepsCause: keepsCause) else {
+        hurriedActions += 1
         observeAction(skipsRoutine: true)
         return true
       }

@@ -7,6 +7,7 @@ public import Results
 public struct AdviceBudget: Sendable {
   /// Negative once the last run has exceeded it.
   public internal(set) var left: Int
+  private let whole: Int
 
   /// For small designs; about a second.
   private static let least = 1_500_000
@@ -21,10 +22,17 @@ public struct AdviceBudget: Sendable {
 
   /// As much as the check's own search took.
   public init(after report: GraphReport) {
-    left = max(report.search?.actions ?? 0, Self.least)
-    if report.scenarios.contains(where: { !$0.passed && $0.isOverloaded }) { left += Self.overload }
+    let hasOverload = report.scenarios.contains { !$0.passed && $0.isOverloaded }
+    whole = max(report.search?.actions ?? 0, Self.least) + (hasOverload ? Self.overload : 0)
+    left = whole
   }
 
-  /// What the next of so many problems may use. The first ones matter most, and most need far less.
-  func share(among count: Int) -> Int { max(0, count > 1 ? left / 2 : left) }
+  /// What the next of so many problems may use: about half of what is left, since the first ones matter most and most
+  /// need far less. It changes only by halving, so that a rehearsal from an older budget usually gets the same.
+  func share(among count: Int) -> Int {
+    let most = max(0, count > 1 ? left / 4 * 3 : left / 2 * 3)
+    var share = whole
+    while share > most { share /= 2 }
+    return share
+  }
 }

@@ -1,5 +1,6 @@
 import Checking
 import DesignRules
+import Documents
 import GraphNodes
 import LabEngine
 import Primitives
@@ -7,18 +8,38 @@ import ProgressGraph
 import Results
 import Searching
 
-/// The search of the unedited design with which all its advice is compared.
+/// The search of the unedited design with which advice is compared.
+///
+/// Each problem has a survey of its own, so that its advice does not depend on that of the others.
 final class AdviceSurvey {
+  struct Search: Hashable, Sendable {
+    fileprivate let sites: Set<NamedFault.Site>?
+    fileprivate let load: Load?
+    fileprivate let mostActions: Int
+  }
+
+  /// The runs that the surveys of one design share.
+  struct Cache: Sendable {
+    fileprivate let reruns: Reruns
+    fileprivate let behavior = BehaviorBaseline.Cache()
+    fileprivate let searches = SharedCache<Search, (found: FaultSurvey?, actions: Int)>()
+    fileprivate let findings = SharedCache<YamlText.Key, [Diagnostic]>()
+
+    init(of draft: Draft, _ options: RunOptions) { reruns = Reruns(on: draft.graph, options) }
+  }
+
   let behavior: BehaviorBaseline
   let errors: ErrorBaseline
+  /// Those that it has needed, whichever survey has made them.
+  private(set) var searches: [(search: Search, actions: Int)] = []
   private let draft: Draft
   private let options: RunOptions
+  private let cache: Cache
   private let mostActions: Int
   private let pace: () -> Pace
   private let checked: SearchReport?
   /// Of a search of every fault, once there was one.
   private var coverage: CoverageReport?
-  private var cost = 0
   private var leftForReachability = AdviceBudget.reachability
   private lazy var deployment = Deployment(draft.graph, logs: options.logs.deployed)
 
@@ -29,27 +50,26 @@ final class AdviceSurvey {
     guard let checked, checked.faults == 1 else {
       let before = cost
       guard let harms = search(at: nil, within: mostActions) else { return nil }
-      return (HarmBaseline(of: draft.graph, options, pace: pace) { harms }, cost - before)
+      return (HarmBaseline(cache.reruns, pace: pace) { harms }, cost - before)
     }
     guard checked.rounds.stop == nil, checked.sections == nil, checked.actions <= mostActions else { return nil }
     // The check has shown the size, so the search can wait until an edit does some harm.
-    let baseline = HarmBaseline(of: draft.graph, options, pace: pace) { [unowned self] in
-      search(at: nil, within: 2 * mostActions)
-    }
+    let baseline = HarmBaseline(cache.reruns, pace: pace) { [unowned self] in search(at: nil, within: 2 * mostActions) }
     return (baseline, checked.actions)
   }()
 
   init(
     of draft: Draft, _ options: RunOptions, checked: GraphReport? = nil, mostActions: Int = 300_000,
-    pace: @escaping () -> Pace
+    cache: Cache? = nil, pace: @escaping () -> Pace
   ) {
-    behavior = BehaviorBaseline(of: draft.graph, options, pace: pace)
-    let failures = checked?.search?.violations.map(\.failure) ?? []
-    errors = ErrorBaseline(of: draft.graph, options, failures: failures, pace: pace) {
-      Lab.lint(draft.loaded, RuleOptions()).findings
+    let cache = cache ?? Cache(of: draft, options)
+    behavior = BehaviorBaseline(of: draft.graph, options, cache: cache.behavior, pace: pace)
+    errors = ErrorBaseline(cache.reruns, failures: checked?.search?.violations.map(\.failure) ?? [], pace: pace) {
+      cache.findings.value(for: draft.key) { Lab.lint(draft.loaded, RuleOptions()).findings }
     }
     self.draft = draft
     self.options = options
+    self.cache = cache
     self.checked = checked?.search
     // A wider search reaches steps that the search of an edited design cannot.
     let isUsual = checked?.search.map { $0.faults == 1 && $0.seeds == 0 && $0.interleavings == nil } == true
@@ -58,11 +78,14 @@ final class AdviceSurvey {
     self.pace = pace
   }
 
+  /// The actions of its searches.
+  var cost: Int { searches.reduce(0) { $0 + $1.actions } }
+
   /// True if even a few faults cost too much on all loads and with their races.
   var isLarge: Bool { checked.map { $0.rounds.stop != nil || $0.actions > Self.mostActionsWithRaces } ?? false }
 
   func baseline(at sites: Set<NamedFault.Site>, under load: NamedLoad) -> HarmBaseline {
-    HarmBaseline(of: draft.graph, options, pace: pace) { [self] in
+    HarmBaseline(cache.reruns, pace: pace) { [self] in
       search(at: sites, under: isLarge ? load.load(in: deployment.graph) : nil, within: AdviceBudget.trialsOfRun)
     }
   }
@@ -99,13 +122,14 @@ final class AdviceSurvey {
     return behavior.disabledSteps(in: edited, unreached: unreached, before: before)
   }
 
-  /// The actions of its searches since the last call.
-  func takeCost() -> Int { exchange(&cost, with: 0) }
-
   private func search(at sites: Set<NamedFault.Site>?, under load: Load? = nil, within actions: Int) -> [RunHarms]? {
-    var left = actions
-    defer { cost += actions - left }
-    let found = FaultSurvey(of: deployment, seed: options.seed, at: sites, under: load, budget: &left)
+    let search = Search(sites: sites, load: load, mostActions: actions)
+    let (found, cost) = cache.searches.value(for: search) {
+      var left = actions
+      let found = FaultSurvey(of: deployment, seed: options.seed, at: sites, under: load, budget: &left)
+      return (found, actions - left)
+    }
+    if !searches.contains(where: { $0.search == search }) { searches.append((search, cost)) }
     coverage = coverage ?? found?.coverage
     errors.failures += found?.failures ?? []
     return found?.harms

@@ -1,6 +1,6 @@
 import Checking
 public import LabEngine
-import Primitives
+public import Primitives
 import ProgressGraph
 public import Results
 public import Tracing
@@ -50,10 +50,10 @@ extension Lab {
   public static func advise(
     onCheck report: inout GraphReport, of loaded: LoadedGraph, _ options: RunOptions,
     only: (violations: [Int], scenarios: [Int])? = nil, notesOtherEndings: Bool = false,
-    pace: @escaping () -> Pace = { .goOn }
+    crew: any Crew = OneByOne(), pace: @escaping @Sendable () -> Pace = { .goOn }
   ) -> AdviceBudget {
     var budget = AdviceBudget(after: report)
-    let advised = addAdvice(to: &report, of: loaded, options, only: only, within: &budget, pace: pace)
+    let advised = addAdvice(to: &report, of: loaded, options, only: only, within: &budget, crew: crew, pace: pace)
     if notesOtherEndings, !advised.isEmpty, let draft = Draft(loaded) {
       noteOtherEndings(by: advised, of: draft, options, in: &report, pace: pace)
     }
@@ -64,10 +64,10 @@ extension Lab {
   static func addAdvice(
     to report: inout GraphReport, of loaded: LoadedGraph, _ options: RunOptions,
     only: (violations: [Int], scenarios: [Int])? = nil, within budget: inout AdviceBudget,
-    pace: @escaping () -> Pace = { .goOn }
+    crew: any Crew = OneByOne(), pace: @escaping @Sendable () -> Pace = { .goOn }
   ) -> [(violation: Int, draft: Draft)] {
     let scenarios = report.scenarios.enumerated().filter {
-      !$1.passed && !$1.isKnown && only?.scenarios.contains($0) != false
+      !$1.passed && !$1.isKnown && only?.scenarios.contains($0) != false && !$1.undeclaredSymptoms.isEmpty
     }
     let entries = report.problems.entries.flatMap(\.problems).filter { problem in
       guard let (position, found) = problem.witness, problem.violation != nil else { return false }
@@ -76,37 +76,19 @@ extension Lab {
       return !found.isDeclared && !found.isKnown && !hasHint && only?.violations.contains(position) != false
     }
     guard !scenarios.isEmpty || !entries.isEmpty, let draft = Draft(loaded) else { return [] }
-    var waiting = scenarios.count + entries.count
-    let survey = AdviceSurvey(of: draft, options, checked: report, mostActions: budget.left / 3, pace: pace)
-    func advice(against symptoms: [FailureID], _ failure: FailingRun, steps: Int, entry: Problem? = nil) -> (
-      Advice, Draft?
-    )? {
-      let goal = RunGoal(failure, allowance: budget.share(among: waiting), pace: pace)
-      goal.findings = entry?.diagnostic.map { [$0] } ?? []
-      goal.usual = entry?.violation.map { UsualRemedy(for: $0.blame, against: $0.code) }
-      goal.consequences = entry?.consequences.map(\.failure) ?? []
-      let advice = goal.advice(
-        on: draft, against: symptoms, steps: steps, slack: min(40_000, 4_000 + 10 * steps), survey: survey)
-      budget.left -= goal.spent + survey.takeCost()
-      waiting -= 1
-      return pace() == .goOn ? (advice, goal.advised) : nil
-    }
-    for (position, run) in scenarios {
-      let undeclared = run.undeclaredSymptoms
-      guard !undeclared.isEmpty else { continue }
-      let failure = FailingRun(RunSpecification(run), in: draft.graph, options)
-      report.scenarios[position].advice =
-        run.isOverloaded
-        ? Self.advice(onOverloadOf: run, failure, draft, within: &budget.left, pace: pace)
-        : advice(against: undeclared, failure, steps: run.steps)?.0
-    }
-    return entries.compactMap { entry in
-      guard let (position, found) = entry.witness else { return nil }
-      var failure = FailingRun(RunSpecification(found), in: draft.graph, options)
-      failure.scope = .everyFault
-      let result = advice(against: [found.failure], failure, steps: found.steps, entry: entry)
-      report.search?.violations[position].advice = result?.0
-      return result?.0.remedies.isEmpty == false ? result?.1.map { (position, $0) } : nil
+    let subjects = scenarios.map { CheckAdvice.Subject.scenario($0.offset) } + entries.map(CheckAdvice.Subject.entry)
+    let advice = CheckAdvice(on: subjects, in: report, of: draft, options, within: budget, crew: crew, pace: pace)
+    budget = advice.budget
+    return zip(subjects, advice.results).compactMap { subject, result in
+      switch subject {
+      case .scenario(let position):
+        report.scenarios[position].advice = result.advice
+        return nil
+      case .entry(let entry):
+        guard let (position, _) = entry.witness else { return nil }
+        report.search?.violations[position].advice = result.advice
+        return result.advice?.remedies.isEmpty == false ? result.advised.map { (position, $0) } : nil
+      }
     }
   }
 
@@ -131,7 +113,7 @@ extension Lab {
     }
   }
 
-  private static func advice(
+  static func advice(
     onOverloadOf run: ScenarioReport, _ failure: FailingRun, _ draft: Draft, within left: inout Int,
     pace: @escaping () -> Pace
   ) -> Advice? {

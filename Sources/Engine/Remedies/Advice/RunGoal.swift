@@ -70,13 +70,19 @@ final class RunGoal: Goal {
     sites = Set(failure.faults.compactMap(\.site))
   }
 
+  /// The result of `search`, with the steps that its edits disable in a large design.
+  func advice(on original: Draft, against wanted: [FailureID], steps: Int, survey: AdviceSurvey? = nil) -> Advice {
+    let survey = survey ?? AdviceSurvey(of: original, failure.options, pace: pace)
+    var advice = search(on: original, against: wanted, steps: steps, slack: 40_000, survey: survey)
+    if let advised, pace() == .goOn { advice.behaviorChanges += survey.disabledSteps(in: advised, under: failure.load) }
+    return advice
+  }
+
   /// - Parameters:
   ///   - steps: the approximate number of actions that the run takes on the unchanged design.
   ///   - slack: the number of actions that a trial may take beyond twice that.
-  func advice(
-    on original: Draft, against wanted: [FailureID], steps: Int, slack: Int = 40_000, survey: AdviceSurvey? = nil
-  ) -> Advice {
-    self.survey = survey ?? AdviceSurvey(of: original, failure.options, pace: pace)
+  func search(on original: Draft, against wanted: [FailureID], steps: Int, slack: Int, survey: AdviceSurvey) -> Advice {
+    self.survey = survey
     guard steps * 2 <= budget, wanted.count <= Self.mostSymptoms, var start = run(original) else {
       return Advice(remaining: wanted, obstacle: .budget)
     }
@@ -97,20 +103,17 @@ final class RunGoal: Goal {
     advised = best.draft
     let remaining = wanted.filter(best.symptoms.contains)
     let obstacle = remaining.isEmpty ? nil : Diagnosis(best, of: remaining).obstacle ?? obstacleOfSearch
-    let known = self.survey?.errors.failures ?? []
+    let known = survey.errors.failures
     let remedies = best.draft.changes.map { $0.remedy(in: best.draft.graph, beside: known) }
     var advice = Advice(remedies, remaining: remaining, obstacle: obstacle)
     if !remedies.isEmpty {
       advice.remainingConsequences = consequences.filter((best.symptoms + best.searchedFailures).contains)
     }
     advice.remainingFindings = best.findings.map { findings[$0].code }
-    advice.coversEveryFault = !advice.remedies.isEmpty && self.survey?.whole != nil
+    advice.coversEveryFault = !advice.remedies.isEmpty && survey.whole != nil
     advice.behaviorChanges = behaviorChanges(in: best)
     advice.refusals = max(0, best.refusals - start.refusals)
     advice.isUsual = usual?.isMade(by: best.draft.changes) ?? true
-    if pace() == .goOn {
-      advice.behaviorChanges += self.survey?.disabledSteps(in: best.draft, under: failure.load) ?? []
-    }
     return advice
   }
 

@@ -95,7 +95,7 @@ package struct Alternative: Sendable {
 
     calm = runs.calm
     answer = runs.answer
-    limits = runs.limits
+    limits = runs.limits(crew: repair.crew)
     redelivery = runs.redelivery
     order = runs.order
     let variants = Variants(

@@ -10,7 +10,7 @@ import Results
 ///
 /// Someone waits for the card, so each draft first gets a short search. One that is then behind, with a failure that
 /// another does not have, gets a long one.
-final class ConnectionRepair {
+struct ConnectionRepair: Sendable {
   /// One kind of the connection, with the best edits so far.
   private struct Column {
     let kind: Connection.Kind
@@ -36,13 +36,13 @@ final class ConnectionRepair {
   }
 
   /// The check of the unchanged design.
-  let original: CheckTrial
+  @Boxed private(set) var original: CheckTrial
+  let crew: any Crew
   private let connection: Connection
-  private let behavior: BehaviorBaseline
+  private let behaviorCache = BehaviorBaseline.Cache()
   private let request: FixRequest
-  private let crew: any Crew
   private let pace: @Sendable (Connection.Kind) -> Pace
-  private var standard: RepairStandard
+  @Boxed private var standard: RepairStandard
   private var columns: [Column] = []
 
   /// Nil if it was stopped.
@@ -55,17 +55,29 @@ final class ConnectionRepair {
     request.savedRuns = []
     let goal = CheckGoal(request, crew: crew) { _ in pace(connection.kind) }
     guard let checked = goal.wholly(design) else { return nil }
-    original = checked
+    _original = Boxed(wrappedValue: checked)
     self.connection = connection
     self.request = request
     self.crew = crew
     self.pace = pace
-    behavior = BehaviorBaseline(of: design.graph, request.run) { pace(connection.kind) }
-    standard = RepairStandard(for: connection, in: design, checked: checked.report)
+    _standard = Boxed(wrappedValue: RepairStandard(for: connection, in: design, checked: checked.report))
+  }
+
+  private var behavior: BehaviorBaseline {
+    BehaviorBaseline(of: original.draft.graph, request.run, cache: behaviorCache) { pace(connection.kind) }
+  }
+
+  /// Takes the column that `add` has given to a copy of `earlier`. False if the standard has risen since, so that the
+  /// column needs another search.
+  mutating func adopt(from copy: ConnectionRepair, of earlier: ConnectionRepair) -> Bool {
+    guard standard.spared.count == earlier.standard.spared.count else { return false }
+    standard = copy.standard
+    columns += copy.columns.dropFirst(earlier.columns.count)
+    return true
   }
 
   /// Gives a new column its short search. Returns its best draft; nil if the search was stopped.
-  func add(_ kind: Connection.Kind, converted: Draft) -> CheckTrial? {
+  mutating func add(_ kind: Connection.Kind, converted: Draft) -> CheckTrial? {
     var column = Column(kind: kind, converted: converted, best: kind == connection.kind ? original : nil)
     search(&column, .short)
     columns.append(column)
@@ -73,7 +85,7 @@ final class ConnectionRepair {
   }
 
   /// Gives the next column that is behind its long search, and returns its best draft. Nil if none is left.
-  func catchUp() -> (kind: Connection.Kind, trial: CheckTrial)? {
+  mutating func catchUp() -> (kind: Connection.Kind, trial: CheckTrial)? {
     let position = columns.firstIndex { column in
       ownFailures(of: column).contains { !column.searched.contains(where: $0.isSame) }
     }
@@ -119,7 +131,7 @@ final class ConnectionRepair {
   }
 
   /// Alternates between repairs under quick checks and a full check, whose faults the next quick checks include.
-  private func search(
+  private mutating func search(
     _ column: inout Column, _ effort: Effort, borrowing lent: [Change] = [], sparing spared: Set<Defect.Identity> = []
   ) {
     let goal = goal(for: column)

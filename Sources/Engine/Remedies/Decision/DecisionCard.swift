@@ -49,36 +49,30 @@ public struct DecisionCard: Sendable {
     receiver = graph[connection.to].name
 
     let drafts = try Self.drafts(for: connection, of: base, request.run) { pace(connection.kind) }
-    guard let repair = ConnectionRepair(of: connection, in: base.draft, request, crew: crew, pace: pace) else {
+    guard var repair = ConnectionRepair(of: connection, in: base.draft, request, crew: crew, pace: pace) else {
       throw .stopped
     }
-    func measured(_ trial: CheckTrial?, as kind: Connection.Kind) -> Column {
-      let alternative = trial.flatMap {
-        Alternative(kind, $0, of: connection, in: base, from: repair, request.run) { pace(kind) }
+    let maker = ColumnMaker(connection: connection, base: base, drafts: drafts, options: options, pace: pace)
+    // The present kind is ready soonest, because it has had its check. It often raises the standard for the others.
+    let kinds = [connection.kind] + Connection.Kind.allCases.filter { $0 != connection.kind }
+    var done = 0
+    crew.pipeline { unread -> (@Sendable () -> (Column, ConnectionRepair, ConnectionRepair))? in
+      guard unread < (done == 0 ? 1 : crew.jobs), done + unread < kinds.count else { return nil }
+      return { [earlier = repair, kind = kinds[done + unread]] in
+        var copy = earlier
+        return (maker.firstColumn(of: kind, &copy), copy, earlier)
       }
-      return alternative.map { .tried($0) } ?? .impossible("no run without faults gets through it")
-    }
-    func firstColumn(of kind: Connection.Kind) -> Column {
-      let conversion = drafts[kind.column]
-      guard let converted = conversion.result?.draft else {
-        return .impossible(conversion.refusal ?? "the file cannot express it")
-      }
-      if let change = repair.behaviorChanges(in: converted).first(where: \.rulesOut) {
-        return .impossible("as \(kind.noun), \(change.sentence)")
-      }
-      return measured(repair.add(kind, converted: converted), as: kind)
-    }
-
-    // The present kind is ready soonest, because it has had its check.
-    for kind in [connection.kind] + Connection.Kind.allCases.filter({ $0 != connection.kind }) {
-      columns[kind.column] = firstColumn(of: kind)
+    } receive: { column, copy, earlier in
+      let kind = kinds[done]
+      done += 1
+      columns[kind.column] = repair.adopt(from: copy, of: earlier) ? column : maker.firstColumn(of: kind, &repair)
       // A run that was stopped looks like one that shows nothing.
-      guard pace(kind) == .goOn else { throw .stopped }
-      onProgress(self)
+      if pace(kind) == .goOn { onProgress(self) }
     }
+    guard pace(connection.kind) == .goOn else { throw .stopped }
     while let (kind, trial) = repair.catchUp() {
       let hasNewEdits = trial.draft.bytes != columns[kind.column].alternative?.draft.bytes
-      if hasNewEdits { columns[kind.column] = measured(trial, as: kind) }
+      if hasNewEdits { columns[kind.column] = maker.measured(trial, as: kind, repair) }
       guard pace(kind) == .goOn else { throw .stopped }
       if hasNewEdits { onProgress(self) }
     }
@@ -91,7 +85,7 @@ public struct DecisionCard: Sendable {
   }
 
   private static func drafts(
-    for connection: Connection, of base: WhatIfDraft, _ options: RunOptions, pace: @escaping () -> Pace
+    for connection: Connection, of base: WhatIfDraft, _ options: RunOptions, pace: @escaping @Sendable () -> Pace
   ) throws(Failure)
     -> [EditDialog]
   {
@@ -110,6 +104,35 @@ public struct DecisionCard: Sendable {
       throw .unchangeable("\(name) cannot be compared: no run without faults uses it and comes to an end")
     }
     return drafts
+  }
+}
+
+/// Searches and measures the columns of one card.
+private struct ColumnMaker: Sendable {
+  let connection: Connection
+  let base: WhatIfDraft
+  /// The conversion for each column.
+  let drafts: [EditDialog]
+  let options: RunOptions
+  let pace: @Sendable (Connection.Kind) -> Pace
+
+  func firstColumn(of kind: Connection.Kind, _ repair: inout ConnectionRepair) -> DecisionCard.Column {
+    guard pace(kind) == .goOn else { return .pending }
+    let conversion = drafts[kind.column]
+    guard let converted = conversion.result?.draft else {
+      return .impossible(conversion.refusal ?? "the file cannot express it")
+    }
+    if let change = repair.behaviorChanges(in: converted).first(where: \.rulesOut) {
+      return .impossible("as \(kind.noun), \(change.sentence)")
+    }
+    return measured(repair.add(kind, converted: converted), as: kind, repair)
+  }
+
+  func measured(_ trial: CheckTrial?, as kind: Connection.Kind, _ repair: ConnectionRepair) -> DecisionCard.Column {
+    let alternative = trial.flatMap {
+      Alternative(kind, $0, of: connection, in: base, from: repair, options) { pace(kind) }
+    }
+    return alternative.map { .tried($0) } ?? .impossible("no run without faults gets through it")
   }
 }
 

@@ -15,11 +15,16 @@ struct Draft: Sendable {
   /// The file that the edits apply to, as it was before any edit.
   let file: EditableFile
   private(set) var text: DesignText
-  private let parsed = ParsedTexts()
+  /// Pruning applies each subset of the edits to the original, and so passes through the same texts again and again.
+  private let parsed: SharedCache<YamlText.Key, LoadedGraph>
+
+  /// About the most text whose designs are kept. A design takes far more memory than its text.
+  private static let mostCachedBytes = 256 << 10
 
   /// Starts an editable copy of a design; nil if the design has errors or its YAML text cannot be edited.
   init?(_ loaded: LoadedGraph) {
     file = loaded.decoded.editable
+    parsed = SharedCache(capacity: 1 + Self.mostCachedBytes / max(1, file.bytes.count))
     guard let graph = loaded.graph, let text = try? DesignText(file.bytes) else { return nil }
     (self.loaded, self.graph, self.text) = (loaded, graph, text)
   }
@@ -78,7 +83,7 @@ struct Draft: Sendable {
   }
 
   func load() -> LoadedGraph {
-    parsed.design(for: key) {
+    parsed.value(for: key) {
       let edited =
         if graph.isOnPlatform {
           Lab.load(loaded.decoded.text(replacing: file, by: bytes), file: loaded.file)

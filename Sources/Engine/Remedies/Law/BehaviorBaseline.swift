@@ -11,8 +11,15 @@ import Searching
 /// It runs each branch of each entry point: for one request, and for two in turn that share one field. Requests that
 /// overlap are left to `HarmBaseline`, because any edit changes which of them wins a race.
 final class BehaviorBaseline {
+  /// The runs that several baselines of one design and seed can share.
+  struct Cache: Sendable {
+    /// By seed. Nil if they were stopped.
+    fileprivate let probes = SharedCache<UInt64, [Probe]?>()
+    fileprivate let comparisons = SharedCache<YamlText.Key, (changes: [BehaviorChange], actions: Int)>()
+  }
+
   /// One run of the original, with what it takes to repeat it on an edited design.
-  private struct Probe {
+  fileprivate struct Probe {
     let load: NamedLoad
     let path: [CalmRunner.Branch]
     /// The field that two requests of one entry point share.
@@ -25,11 +32,10 @@ final class BehaviorBaseline {
   private let pace: () -> Pace
   private lazy var runner = CalmRunner(graph, original: graph, seed: seed)
   private lazy var fields = RequestFields(runner.index)
-  /// Nil if they were stopped.
-  private lazy var probes = allProbes()
-  /// For lookup only.
-  private var known: [YamlText.Key: [BehaviorChange]] = [:]
-  /// The simulator's actions so far.
+  private let cache: Cache
+  /// The drafts whose runs `actions` has. For lookup only.
+  private var counted: Set<YamlText.Key> = []
+  /// The simulator's actions for its answers so far, whichever baseline has made the runs.
   private(set) var actions = 0
 
   /// Of a longer run of the original, only the beginning is compared.
@@ -37,8 +43,9 @@ final class BehaviorBaseline {
   /// Between the requests of different entry points. It is no round number, so that none meets a timer of another.
   private static let gapBetweenEntries = SimDuration.milliseconds(730)
 
-  init(of graph: Graph, _ options: RunOptions, pace: @escaping () -> Pace) {
+  init(of graph: Graph, _ options: RunOptions, cache: Cache = Cache(), pace: @escaping () -> Pace) {
     self.graph = graph
+    self.cache = cache
     seed = options.seed
     self.pace = pace
   }
@@ -46,21 +53,25 @@ final class BehaviorBaseline {
   /// The differences in work and answers. It stops at the first run that rules the draft out.
   func changes(in draft: Draft) -> [BehaviorChange] {
     guard draft.graph != graph else { return [] }
-    if let changes = known[draft.key] { return changes }
-    guard let probes else { return [.notCompared] }
+    guard let probes = cache.probes.value(for: seed, compute: allProbes) else { return [.notCompared] }
+    if counted.isEmpty { actions += probes.reduce(0) { $0 + $1.original.actions } }
+    let comparison = cache.comparisons.value(for: draft.key) { compare(draft, on: probes) }
+    if counted.insert(draft.key).inserted { actions += comparison.actions }
+    return comparison.changes
+  }
+
+  private func compare(_ draft: Draft, on probes: [Probe]) -> (changes: [BehaviorChange], actions: Int) {
     let edited = CalmRunner(draft.graph, original: graph, seed: seed)
-    var found: [BehaviorChange] = []
+    var (found, actions) = ([BehaviorChange](), 0)
     for probe in probes where !found.contains(where: \.rulesOut) {
       let limit = Self.mostSteps + 4 * probe.original.actions
       guard let run = edited.run(probe.load, along: probe.path, mostSteps: limit, pace: pace) else {
-        return [.notCompared]
+        return ([.notCompared], actions)
       }
       actions += run.actions
       found = (found + changes(from: probe, to: run.behavior)).withoutRepeats
     }
-    found += removedFallbacks(in: draft.graph)
-    known[draft.key] = found
-    return found
+    return (found + removedFallbacks(in: draft.graph), actions)
   }
 
   /// The written steps that an edit has made unreachable, from the steps that a whole search of each design missed.
@@ -160,7 +171,6 @@ final class BehaviorBaseline {
 
   private func probe(_ load: NamedLoad, along path: [CalmRunner.Branch], sharing field: NameID?) -> Probe? {
     guard let run = runner.run(load, along: path, mostSteps: Self.mostSteps, pace: pace) else { return nil }
-    actions += run.actions
     return Probe(load: load, path: path, shared: field, original: run)
   }
 }

@@ -7,6 +7,7 @@ import Primitives
 import ProgressGraph
 package import Results
 import Searching
+import Synchronization
 
 /// An edited design with the result of its check.
 struct CheckTrial: Trial, Sendable {
@@ -78,7 +79,7 @@ final class CheckGoal: Goal {
   private(set) var baseline: HarmBaseline?
   private var errors: ErrorBaseline?
   private var reference: Reference?
-  private let crew: any Crew
+  let crew: any Crew
   /// A callback that is given the number of runs so far, and answers whether the search should go on.
   let pace: @Sendable (Int) -> Pace
   private(set) var witnesses: Set<NamedFault.Site> = []
@@ -134,7 +135,36 @@ final class CheckGoal: Goal {
   }
 
   func trial(of draft: Draft, noWorseThan trial: CheckTrial) -> CheckTrial? {
-    guard linted(draft).isNoWorse(than: trial), !hasNewFailure(draft, besides: Set(trial.problems)) else { return nil }
+    firstTrial(of: [{ draft }], noWorseThan: trial) { _ in true }?.trial
+  }
+
+  func firstTrial(of drafts: [@Sendable () -> Draft], noWorseThan trial: CheckTrial, accepts: (CheckTrial) -> Bool)
+    -> (position: Int, trial: CheckTrial)?
+  {
+    let isOver = Atomic(false)
+    var found: (position: Int, trial: CheckTrial)?
+    var done = 0
+    crew.pipeline { unread -> (@Sendable () -> Screening)? in
+      guard found == nil, !isStopped, unread < crew.jobs, done + unread < drafts.count else { return nil }
+      let check = quickCheck(for: trial.draft) { isOver.load(ordering: .relaxed) }
+      return { [draft = drafts[done + unread], criteria, reports, lintReports] in
+        Screening(of: draft(), against: trial, criteria, check, reports: reports, lintReports: lintReports)
+      }
+    } receive: { screening in
+      defer { done += 1 }
+      guard found == nil, !isStopped, let next = self.trial(after: screening, noWorseThan: trial), accepts(next)
+      else { return }
+      found = (done, next)
+      isOver.store(true, ordering: .relaxed)
+    }
+    return found
+  }
+
+  private func trial(after screening: Screening, noWorseThan trial: CheckTrial) -> CheckTrial? {
+    let draft = screening.draft
+    guard linted(draft, screening.linted).isNoWorse(than: trial),
+      !hasNewFailure(screening, besides: Set(trial.problems))
+    else { return nil }
     return quickly([draft]).first { $0.isNoWorse(than: trial) }
   }
 
@@ -184,8 +214,11 @@ final class CheckGoal: Goal {
   // MARK: Checks
 
   func linted(_ draft: Draft) -> CheckTrial {
+    linted(draft, lintReports[draft.key] ?? Lab.lint(draft.loaded, request.rules))
+  }
+
+  private func linted(_ draft: Draft, _ report: GraphReport) -> CheckTrial {
     _ = commit(runs: 0)
-    let report = lintReports[draft.key] ?? Lab.lint(draft.loaded, request.rules)
     if lintReports.count == Self.mostLintReports { lintReports = [:] }
     lintReports[draft.key] = report
     return trial(draft, report, isWhole: false)
@@ -213,17 +246,12 @@ final class CheckGoal: Goal {
     if result.isTooLong { abandoned.insert(draft.key) } else { reports[draft.key] = result.report }
   }
 
-  /// Does the fault search of a quick check alone, up to its first failure that is not known. Most drafts of a pruning
-  /// end here, without their scenarios. For the others it completes the quick check, and keeps the report.
-  private func hasNewFailure(_ draft: Draft, besides known: Set<Defect.Identity>) -> Bool {
-    // In the other cases, only the whole report tells which failures count.
-    guard reports[draft.key] == nil, criteria.countsDeclared, !draft.loaded.isImported else { return false }
-    var check = quickCheck(for: draft)
-    let scenarios = Set(draft.graph.scenarios.map(\.name))
-    let isWhole = scenarios.isSubset(of: exchange(&check.options.omittedScenarios, with: scenarios))
-    let searched = check.run(on: draft) { [criteria] in
-      criteria.concerns($0) && !known.contains(.init(source: .search, code: $0.code.rawValue, subject: $0.subject))
-    }
+  /// Most drafts of a pruning end here, without their scenarios. For the others it completes the quick check, and keeps
+  /// the report.
+  private func hasNewFailure(_ screening: Screening, besides known: Set<Defect.Identity>) -> Bool {
+    let draft = screening.draft
+    guard reports[draft.key] == nil, let searched = screening.searched else { return false }
+    let isWhole = screening.isWhole
     let report = searched.report
     guard commit(runs: report.runs, drafts: 1) else { return true }
     if isWhole, !report.isOpen { reports[draft.key] = report }
@@ -236,13 +264,13 @@ final class CheckGoal: Goal {
     return isStopped
   }
 
-  private func quickCheck(for draft: Draft?) -> QuickCheck {
+  private func quickCheck(for draft: Draft?, isNeedless: @escaping @Sendable () -> Bool = { false }) -> QuickCheck {
     var options = options(for: draft)
     options.onlySites = options.onlySites ?? witnesses
     options.studiesOutages = needsOutageStudy
     options.isFinal = false
     options.omittedScenarios.formUnion(deferred)
-    return QuickCheck(options: options, request: request) { [runs, pace] in pace(runs) }
+    return QuickCheck(options: options, request: request) { [runs, pace] in isNeedless() ? .stop : pace(runs) }
   }
 
   /// Runs the full check, as `headway check` does, within `extent`; nil if it was cancelled.
@@ -267,7 +295,7 @@ final class CheckGoal: Goal {
       guard commit(runs: report.runs, drafts: 1) else { return nil }
       return (CheckTrial(draft: draft, report: report, defects: defects), false)
     }
-    part.studyOutages(of: draft.loaded, whole, progress: progress)
+    part.studyOutages(of: draft.loaded, whole, crew: crew, progress: progress)
     return finish(Lab.join([part], of: draft.loaded, whole), of: draft).map { ($0, true) }
   }
 
@@ -281,8 +309,10 @@ final class CheckGoal: Goal {
     return isStopped && !draft.changes.isEmpty ? nil : checked
   }
 
-  private func check(_ draft: Draft) -> GraphReport {
-    Lab.check(draft.loaded, options(for: draft), regressions: request.savedRuns, crew: crew, progress: progress)
+  private func check(_ draft: Draft, studiesOutages: Bool = true) -> GraphReport {
+    var options = options(for: draft)
+    if !studiesOutages { options.studiesOutages = false }
+    return Lab.check(draft.loaded, options, regressions: request.savedRuns, crew: crew, progress: progress)
   }
 
   /// The random round counts against no budget of runs, as in `check`. So `commit` knows of each stop.
@@ -304,10 +334,11 @@ final class CheckGoal: Goal {
     reference?.coverage = original.coverage
     let failures = original.search?.violations.map(\.failure) ?? []
     let paceNow = { [unowned self] in pace(runs) }
-    errors = ErrorBaseline(of: draft.graph, request.run, failures: failures, pace: paceNow) { original.findings }
+    let reruns = Reruns(on: draft.graph, request.run)
+    errors = ErrorBaseline(reruns, failures: failures, pace: paceNow) { original.findings }
     // The report of `check` itself has no harms.
-    baseline = HarmBaseline(of: draft.graph, request.run, pace: paceNow) { [unowned self] in
-      (original.search?.harms.isEmpty == false ? original : check(draft)).search?.harms
+    baseline = HarmBaseline(reruns, pace: paceNow) { [unowned self] in
+      (original.search?.harms.isEmpty == false ? original : check(draft, studiesOutages: false)).search?.harms
     }
     guard !witnesses.isEmpty else { return }
     let long = original.scenarios.filter { $0.steps > Self.longScenario }

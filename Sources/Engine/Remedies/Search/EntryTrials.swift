@@ -107,7 +107,7 @@ struct EntryTrials {
     goal.usual = target.usual
     let survey = AdviceSurvey(of: base, request.run, checked: checked, pace: pace)
     let advice = goal.advice(on: base, against: target.symptoms, steps: target.steps, survey: survey)
-    left -= goal.spent + survey.takeCost()
+    left -= goal.spent + survey.cost
     drafts += goal.drafts
     if advice.remaining.isEmpty {
       disabledSteps += advice.behaviorChanges.filter { !$0.lostSteps.isEmpty && !disabledSteps.contains($0) }

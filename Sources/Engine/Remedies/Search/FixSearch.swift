@@ -130,9 +130,10 @@ public struct FixSearch {
 
   private mutating func price(of fix: Fix) -> RemedyPrice? {
     guard goal.request.isThorough, let report = plan.report else { return nil }
-    let pace = { [pace = goal.pace, runs = goal.runs] in pace(runs) }
-    behavior = behavior ?? Behavior(of: original.loaded, report, goal.request.run, pace: pace)
-    guard let behavior, let after = Behavior(of: fix.design, fix.report, goal.request.run, pace: pace) else {
+    let pace: @Sendable () -> Pace = { [pace = goal.pace, runs = goal.runs] in pace(runs) }
+    behavior = behavior ?? Behavior(of: original.loaded, report, goal.request.run, crew: goal.crew, pace: pace)
+    guard let behavior, let after = Behavior(of: fix.design, fix.report, goal.request.run, crew: goal.crew, pace: pace)
+    else {
       return nil
     }
     let tolerated = goal.baseline?.additions(in: fix.report.search?.harms ?? [], where: \.isTolerated) ?? []

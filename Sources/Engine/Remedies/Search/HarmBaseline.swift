@@ -1,8 +1,5 @@
-import GraphNodes
-import LabEngine
 import Primitives
 import ProgressGraph
-import Properties
 import Results
 
 /// What each single fault and race does to the unedited design, to tell which harm an edit adds.
@@ -23,8 +20,7 @@ final class HarmBaseline {
     case kind(FaultKeyword?)
   }
 
-  private let deployment: Deployment
-  private let options: RunOptions
+  private let reruns: Reruns
   private let pace: () -> Pace
   private let hasDraws: Bool
   /// False where speed matters more than telling two similar faults apart.
@@ -37,15 +33,12 @@ final class HarmBaseline {
   private lazy var knownWithoutRaces = Self.failures(in: runs.filter { !$0.run.hasHold })
   private lazy var inRaces = runs.filter(\.run.hasHold).flatMap(\.harms).map(\.failure).withoutRepeats
 
-  /// By faults and load: what that very run does. Nil if its faults do not fit or never strike. For lookup only.
-  private var reruns: [RunSpecification.Key: [FailureID]?] = [:]
-
   /// - Parameters:
   ///   - pace: asked during replays. Discard the answers once it has stopped one.
   ///   - search: of the unedited design; nil if it was cut, and every harm then counts as new.
-  init(of graph: Graph, _ options: RunOptions, pace: @escaping () -> Pace, search: @escaping () -> [RunHarms]?) {
-    deployment = Deployment(graph, logs: options.logs.deployed)
-    self.options = options
+  init(_ reruns: Reruns, pace: @escaping () -> Pace, search: @escaping () -> [RunHarms]?) {
+    let graph = reruns.graph
+    self.reruns = reruns
     self.pace = pace
     self.search = search
     hasDraws =
@@ -70,19 +63,7 @@ final class HarmBaseline {
   }
 
   private func rerun(_ run: RunSpecification) -> [FailureID]? {
-    guard !run.hasHold else { return nil }
-    if let known = reruns[run.key] { return known }
-    let judgement = FailingRun(run, in: deployment.graph, options).judgement(on: deployment, pace: pace)
-    let failures = judgement.map(failures(in:))
-    reruns[run.key] = .some(failures)
-    return failures
-  }
-
-  private func failures(in judgement: Judgement) -> [FailureID] {
-    // A request that is stuck can have lost work too.
-    Harm.all(in: judgement, of: deployment.graph).map(\.failure)
-      + judgement.violations.map { FailureID($0.cause, in: deployment.graph) }.filter { $0.code == .partial }
-      + judgement.anomalies.filter { $0.code == .lost && !$0.isExcused }.map { FailureID($0, in: deployment.graph) }
+    run.hasHold ? nil : reruns.damage(of: run, pace: pace)?.harms
   }
 
   /// What the search of the unedited design has seen under the faults most like that of a run.

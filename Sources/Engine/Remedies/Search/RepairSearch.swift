@@ -24,6 +24,9 @@ protocol Goal: AnyObject {
   func trials(of drafts: some Sequence<Draft>, against problem: Result.Problem, in trial: Result) -> [Result]
   /// Checks a design with fewer edits than `trial`. Nil if it has a problem that `trial` does not have.
   func trial(of draft: Draft, noWorseThan trial: Result) -> Result?
+  /// Does that for each design in turn, up to the first that `accepts` takes. A goal with a crew works ahead.
+  func firstTrial(of drafts: [@Sendable () -> Draft], noWorseThan trial: Result, accepts: (Result) -> Bool)
+    -> (position: Int, trial: Result)?
   /// How the design differs from the unedited one although nothing fails. It costs runs, so the search asks it only of
   /// designs that it would take.
   func behaviorChanges(in trial: Result) -> [BehaviorChange]
@@ -90,12 +93,21 @@ struct RepairSearch<Target: Goal> {
     while !needed.isSuperset(of: least.draft.changes) {
       let latestFirst = least.draft.changes.reversed()
       let order = latestFirst.filter { $0.pattern == nil } + latestFirst.filter { $0.pattern != nil }
-      for change in order where least.draft.changes.contains(change) && needed.insert(change).inserted {
-        if goal.isStopped { return least }
-        let less = original.making(least.draft.changes.filter { $0 != change })
-        guard let next = goal.trial(of: less, noWorseThan: least), keepsBehavior(next, of: least) else { continue }
-        least = next
-        needed = []
+      var rest = order[...]
+      while case let untried = rest.filter({ least.draft.changes.contains($0) && !needed.contains($0) }).withoutRepeats,
+        !untried.isEmpty
+      {
+        let drafts = untried.map { change -> @Sendable () -> Draft in
+          { [changes = least.draft.changes] in original.making(changes.filter { $0 != change }) }
+        }
+        let found = goal.firstTrial(of: drafts, noWorseThan: least) { keepsBehavior($0, of: least) }
+        guard let (position, next) = found else {
+          if goal.isStopped { return least }
+          needed.formUnion(untried)
+          break
+        }
+        (least, needed) = (next, [])
+        rest = rest.drop { $0 != untried[position] }.dropFirst()
       }
     }
     return least
@@ -245,6 +257,15 @@ extension Trial {
 }
 
 extension Goal {
+  func firstTrial(of drafts: [@Sendable () -> Draft], noWorseThan trial: Result, accepts: (Result) -> Bool)
+    -> (position: Int, trial: Result)?
+  {
+    for position in drafts.indices where !isStopped {
+      if let next = self.trial(of: drafts[position](), noWorseThan: trial), accepts(next) { return (position, next) }
+    }
+    return nil
+  }
+
   /// Tries designs one by one, up to the first that has no problem and keeps the behavior.
   func trials(of drafts: some Sequence<Draft>, by attempt: (Draft) -> Result?) -> [Result] {
     var trials: [Result] = []

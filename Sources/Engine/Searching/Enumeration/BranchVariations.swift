@@ -1,8 +1,11 @@
 package import ClusterModel
 package import GraphNodes
+import LabEngine
 import MachineContract
 package import Primitives
 import ProgressGraph
+import Results
+import Simulation
 
 /// The ways in which a run without faults can go: the one that the seed draws, and for every branch that some way comes
 /// past without taking it one more way, which takes it.
@@ -65,6 +68,10 @@ struct BranchVariations {
   private var kept: Int?
   /// How often each trigger has decided each step after the fault, in the present run. For lookup only.
   private var repeats: [SIMD2<UInt64>: Int] = [:]
+  /// The actions before the first choice that may vary. All ways have them in common. Nil until a run has come there.
+  private var commonActions: Int?
+  /// A run that has made those.
+  private var commonRun: Boxed<Execution>?
   /// A retry can decide again without end. The third time shows nothing that the second does not.
   private static let mostRepeats = 2
   /// Each is a path of its own, and a timer draws without end.
@@ -118,6 +125,26 @@ struct BranchVariations {
     (failures, takenByItems) = ([], [])
     inherited = combinations.count
     return current
+  }
+
+  /// The run of the present way, before its first action that is to be observed.
+  mutating func start(in setup: RunSetup, pace: () -> Pace) -> Execution {
+    // The callers of any other plan read the whole run.
+    let mayFork = !current.holds.isEmpty && !current.hasLateArrival && current.choices.branches.isEmpty
+    guard mayFork, let commonActions, commonActions > 0 else { return setup.start(current.holds, current.choices) }
+    var run = commonRun?.wrappedValue ?? setup.start(current.holds, current.choices)
+    if commonRun == nil {
+      run.finish(atStep: commonActions, pace: pace)
+      commonRun = Boxed(wrappedValue: run)
+    }
+    run.replaceChoices(with: current.choices)
+    ordinals = ChoiceOrdinals(after: run.simulator.choiceCount)
+    return run
+  }
+
+  /// Notes how far a run from `start` has come, after each of its actions.
+  mutating func note(choices: Int, afterActions actions: Int) {
+    if commonActions == nil, let kept, choices > kept { commonActions = actions - 1 }
   }
 
   /// - Parameter events: of one action of the present way, from its first one on.
@@ -200,10 +227,11 @@ package struct ChoiceOrdinals {
     let generation: UInt32
   }
 
-  private var opened = 0
+  private var opened: Int
   private var byOpening: [Opening: Int] = [:]
 
-  package init() {}
+  /// - Parameter opened: the choices before the first action that it sees. It reports none of them.
+  package init(after opened: Int = 0) { self.opened = opened }
 
   /// - Parameter events: of one action of the run, from its first one on.
   package mutating func decisions(in events: [Event<LabMachine>]) -> [Decision] {

@@ -29,17 +29,19 @@ struct BranchRun {
   static let mostCombinationsForSteps = 8_192
   static let mostCombinationSteps = 500_000
 
+  /// - Parameter plan: the one that `branches` has returned last.
   init(
     _ plan: BranchVariations.Plan, number: Int, ranks: [FaultMenu.Rank] = [], _ setup: RunSetup,
     _ options: SearchOptions, _ branches: inout BranchVariations, pace: () -> Pace
   ) {
-    _execution = Boxed(wrappedValue: setup.start(plan.holds, plan.choices))
-    tally = SearchTally(setup.deployment.graph)
+    _execution = Boxed(wrappedValue: branches.start(in: setup, pace: pace))
+    tally = setup.blankTally
     var variesDecisions = true
     while execution.advance(pace: pace) != nil {
       let events = execution.simulator.events
       if plan.hasLateArrival, execution.simulator.hasJustReleasedWork { variesDecisions = false }
       if variesDecisions { branches.observe(events) }
+      branches.note(choices: execution.simulator.choiceCount, afterActions: execution.simulator.steps)
       if plan.holds.isEmpty, execution.recoveryStep == nil { note(events) }
     }
     tally.isComplete = execution.isComplete

@@ -7,7 +7,7 @@ package import Results
 import Synchronization
 
 /// A search of single faults that tests an edit: it stops at the first failure that the edit was meant to end.
-package struct FaultSurvey {
+package struct FaultSurvey: Sendable {
   /// The first runs with such a failure.
   package let failing: [RunPlan]
   /// All that the search saw before it ended, each with a run that shows it.

@@ -4,13 +4,12 @@ package import LabEngine
 package import MachineContract
 package import Primitives
 import ProgressGraph
-package import Properties
 package import Results
 import Simulation
 
 /// A finished run, with all that its nodes and channels did. Much cheaper than a trace.
-package struct ObservedRun {
-  package struct Entry {
+package struct ObservedRun: Sendable {
+  package struct Entry: Sendable {
     package let step: Int
     package let time: SimInstant
     package let observation: WorkObservation
@@ -26,33 +25,33 @@ package struct ObservedRun {
 
   /// A run without `entries`, which is several times as fast.
   package init(
-    unobserved plan: RunPlan, in deployment: Deployment, blankJudge: WorkJudge, seed: UInt64, mostSteps: Int,
+    unobserved plan: RunPlan, in deployment: Deployment, blank: Execution.Blank? = nil, seed: UInt64, mostSteps: Int,
     pace: () -> Pace
   ) {
     self.plan = plan
     execution = Execution(
-      deployment, load: plan.load, faults: plan.faults, choices: plan.choices, seed: seed, blankJudge: blankJudge)
+      deployment, load: plan.load, faults: plan.faults, choices: plan.choices, seed: seed, blank: blank)
     execution.recoveryMode = .never
     execution.finish(atStep: mostSteps, pace: pace)
   }
 
   package init(
-    _ plan: RunPlan, in deployment: Deployment, blankJudge: WorkJudge? = nil, seed: UInt64, mostSteps: Int,
+    _ plan: RunPlan, in deployment: Deployment, blank: Execution.Blank? = nil, seed: UInt64, mostSteps: Int,
     pace: () -> Pace
   ) {
     var branches = BranchVariations?.none
     self.init(
-      plan, in: deployment, blankJudge: blankJudge, seed: seed, mostSteps: mostSteps, branches: &branches, pace: pace)
+      plan, in: deployment, blank: blank, seed: seed, mostSteps: mostSteps, branches: &branches, pace: pace)
   }
 
   private init(
-    _ plan: RunPlan, in deployment: Deployment, blankJudge: WorkJudge?, seed: UInt64, mostSteps: Int,
+    _ plan: RunPlan, in deployment: Deployment, blank: Execution.Blank?, seed: UInt64, mostSteps: Int,
     branches: inout BranchVariations?,
     pace: () -> Pace
   ) {
     self.plan = plan
     execution = Execution(
-      deployment, load: plan.load, faults: plan.faults, choices: plan.choices, seed: seed, blankJudge: blankJudge)
+      deployment, load: plan.load, faults: plan.faults, choices: plan.choices, seed: seed, blank: blank)
     execution.recoveryMode = .never
     var ordinals = ChoiceOrdinals()
     while steps < mostSteps, execution.advance(pace: pace) != nil {
@@ -70,7 +69,7 @@ package struct ObservedRun {
   package static func healthy(in deployment: Deployment, seed: UInt64, mostSteps: Int, pace: () -> Pace) -> [Self]? {
     let graph = deployment.graph
     let single = graph.racedFields.isEmpty ? .single : graph.usualLoad(sharing: [])
-    let judge = WorkJudge(graph: graph, same: single.same)
+    let blank = Execution.Blank(deployment, for: single)
     var runs: [ObservedRun] = []
     var left = mostSteps
     for starts in StartGroups(graph).all where starts.count < 2 {
@@ -79,7 +78,8 @@ package struct ObservedRun {
         let load = single.starting(at: starts) ?? single
         let plan = RunPlan(name: "calm", load: load, faults: [], choices: path.choices, outcome: nil)
         let run = ObservedRun(
-          plan, in: deployment, blankJudge: judge, seed: seed, mostSteps: left, branches: &branches, pace: pace)
+          plan, in: deployment, blank: blank.fits(load) ? blank : nil, seed: seed, mostSteps: left, branches: &branches,
+          pace: pace)
         guard let rest = run.execution.rest, rest != .limit else { return nil }
         left -= run.steps
         runs.append(run)

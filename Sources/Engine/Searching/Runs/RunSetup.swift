@@ -2,7 +2,6 @@ import GraphNodes
 import LabEngine
 import Primitives
 import ProgressGraph
-import Properties
 
 /// What all runs of one search share, built once.
 final class RunSetup: Sendable {
@@ -17,7 +16,7 @@ final class RunSetup: Sendable {
   let planner: FaultPlanner
   /// A tally without runs. A copy is cheaper than a new one.
   let blankTally: SearchTally
-  private let blankJudge: WorkJudge
+  private let blank: Execution.Blank
 
   init(_ deployment: Deployment, load: Load, same: [NameID]? = nil, seed: UInt64, thinsRepeats: Bool) {
     self.thinsRepeats = thinsRepeats
@@ -28,7 +27,7 @@ final class RunSetup: Sendable {
     menu = FaultMenu(deployment)
     planner = FaultPlanner(deployment: deployment)
     blankTally = SearchTally(deployment.graph)
-    blankJudge = WorkJudge(graph: deployment.graph, same: load.same)
+    blank = Execution.Blank(deployment, for: load)
   }
 
   /// The same design under another load. It is cheaper than a new one.
@@ -41,7 +40,7 @@ final class RunSetup: Sendable {
     menu = other.menu
     planner = other.planner
     blankTally = other.blankTally
-    blankJudge = load.same == other.load.same ? other.blankJudge : WorkJudge(graph: deployment.graph, same: load.same)
+    blank = other.blank.fits(load) ? other.blank : Execution.Blank(deployment, for: load)
   }
 
   /// The same requests, this far apart. A command with `--load` has to name their fields.
@@ -53,8 +52,7 @@ final class RunSetup: Sendable {
 
   /// A run that has not begun.
   func start(_ faults: [Fault], _ choices: ForcedChoices) -> Execution {
-    var run = Execution(
-      deployment, load: load, faults: faults, choices: choices, seed: seed, blankJudge: blankJudge)
+    var run = Execution(deployment, load: load, faults: faults, choices: choices, seed: seed, blank: blank)
     run.recoveryMode = .always
     return run
   }

@@ -1,5 +1,6 @@
 public import CouplingRuns
 public import LabEngine
+public import Primitives
 import ProgressGraph
 public import Results
 
@@ -16,14 +17,17 @@ public struct CoupledDesign: Sendable {
   private(set) var forecast: [AnomalyCode]?
 
   /// - Parameter pace: as for `CouplingStudy`, and with nil during the search for limits.
-  public init(_ loaded: LoadedGraph, _ options: RunOptions, pace: @escaping @Sendable (Int?, Int) -> Pace) {
+  public init(
+    _ loaded: LoadedGraph, _ options: RunOptions, crew: any Crew = OneByOne(),
+    pace: @escaping @Sendable (Int?, Int) -> Pace
+  ) {
     design = Lab.report(on: loaded)
     settings.seed = options.seed
     settings.logs = options.logs
     guard let graph = loaded.graph else { return }
     let places = graph.outagePlaces.count
     study = CouplingStudy(measuring: graph, options, pace: pace)
-    limits = OutageLimits(measuring: graph, options) { pace(nil, places) }
+    limits = OutageLimits(measuring: graph, options, crew: crew) { pace(nil, places) }
   }
 
   public init(unreadable report: GraphReport) { design = report }

@@ -1,3 +1,4 @@
+import Checking
 import LabEngine
 import Primitives
 import ProgressGraph
@@ -117,12 +118,26 @@ extension AppState {
     refreshDrawing()
   }
 
+  /// Takes the findings of a check that is still running. For an application, the first failure opens at once.
+  mutating func list(_ found: [ViolationReport]) -> [Command] {
+    problems.show(found)
+    guard opening == .awaitingCheck, graph.takesLongToCheck, found.contains(where: { !$0.isDeclared }) else {
+      return []
+    }
+    return openWorstProblem()
+  }
+
   mutating func list(_ report: GraphReport) -> [Command] {
+    let hasOpenedEarly = opening == .onProblem && problems.status != .finished
     problems.show(report)
     if case .anomaly(let code, let subject)? = openedProblem, isRunOfProblem(history.current) {
       problems.select(FailureID(code, subject))
     }
-    guard opening == .awaitingCheck, let worst = problems.worst else { return [] }
+    return opening == .awaitingCheck || hasOpenedEarly ? openWorstProblem() : []
+  }
+
+  private mutating func openWorstProblem() -> [Command] {
+    guard let worst = problems.worst else { return [] }
     opening = .onProblem
     focus(on: .story)
     return open(run: .problem(worst))

@@ -143,7 +143,7 @@ public struct ChallengeJudge: Sendable {
     return "in the scenario `\(scenario.name)`, `\(words[1])` gets too few answers in time"
   }
 
-  private func slowness(of graph: Graph, pace: @escaping () -> Pace) -> ChallengeVerdict? {
+  private func slowness(of graph: Graph, pace: @escaping @Sendable () -> Pace) -> ChallengeVerdict? {
     guard let times = RequestTimes(measuring: graph, RunOptions(), pace: pace), times.request.result == .done,
       times.request.caller == nil || times.answer != nil
     else { return .failed("even without a fault, the request is not done and answered") }

@@ -1,0 +1,56 @@
+import GraphNodes
+import LabEngine
+import Primitives
+public import ProgressGraph
+public import Results
+import Searching
+
+/// Is told what a check has found while it is still running.
+///
+/// A struct and not a closure, so that a trailing closure of `Lab.check` is always its `progress`.
+public struct FindingsObserver: Sendable {
+  let receive: @Sendable ([ViolationReport]) -> Void
+  /// Receives the report so far: after the design rules, and after the saved runs and scenarios.
+  package var beforeSearch: @Sendable (GraphReport) -> Void = { _ in }
+  /// Whether it first gets those `CheckOptions.earlierFailures` that their runs still show.
+  package var wantsReplays = false
+
+  public init(_ receive: @escaping @Sendable ([ViolationReport]) -> Void) { self.receive = receive }
+
+  /// Tells it of the replayed failures. The observer that it returns keeps each until the search has found it too.
+  func beginning(with replays: @autoclosure () -> [ViolationReport]) -> FindingsObserver {
+    guard wantsReplays, case let replayed = replays(), !replayed.isEmpty else { return self }
+    receive(replayed)
+    var observer = FindingsObserver { found in
+      receive(found + replayed.filter { !found.contains(where: $0.isSameFailure) })
+    }
+    observer.beforeSearch = beforeSearch
+    return observer
+  }
+}
+
+extension SearchSummary {
+  /// What the runs of the earlier failures show in this version of the design.
+  func repeatedFailures(_ progress: ProgressHandler) -> [ViolationReport] {
+    guard let design = loaded.graph, !loaded.isImported else { return [] }
+    let earlier = options.earlierFailures.filter { $0.path == nil }
+    return earlier.enumerated().compactMap { position, failure in
+      let status = Progress(part: .replay, runs: position, total: earlier.count, states: 0)
+      let seed = failure.seed ?? options.run.seed
+      guard let plan = Lab.plan(repeating: failure, in: design),
+        let replay = Replay(plan, on: deployment, seed: seed, pace: { progress(status) }), replay.isComplete
+      else { return nil }
+      var tally = SearchTally(graph)
+      tally.take(replay.judgement, of: plan, steps: replay.steps, in: graph, seed: seed)
+      guard let finding = tally.findings.first(where: { $0.isReported(as: failure, in: graph) }) else { return nil }
+      var repeated = violation(finding)
+      (repeated.load, repeated.same) = (failure.load, failure.same)
+      return repeated
+    }
+  }
+}
+
+extension Graph {
+  /// True for a design of the size of an application, whose first failures are worth showing before its check ends.
+  public var takesLongToCheck: Bool { steps.count >= 24 }
+}

@@ -28,7 +28,8 @@ public struct Graph: Equatable, Sendable {
   /// Nil if the file names none. An `isolation` is then PostgreSQL's, and there is no default level.
   public var database: Database?
   @Boxed public var workflow = Workflow()
-  public var expectations = Expectations()
+  /// Boxed, since its many lists would double the cost of copying the graph.
+  @Boxed public var expectations = Expectations()
   public var scenarios: [Scenario] = []
   /// One way, between any two machines.
   public var networkLatency = DurationRange.exactly(.milliseconds(1))

@@ -23,7 +23,7 @@ public struct Step: Equatable, Sendable {
   /// True with `recorded: true` in an activity: later attempts skip the step, like a task of LangGraph.
   public var isTask = false
   /// Of a `read` or a `write` with `row`.
-  public var row: RowAccess?
+  @Boxed public var row: RowAccess? = nil
   /// Of a `tx` that states it.
   public var isolation: Isolation?
   /// The `by` of an `each` or a loop: the field that has another value in each item or turn.

@@ -104,9 +104,7 @@ public struct IndexedList<Element: Indexed> {
 
   /// The positions of all elements that have this key in this column, in order.
   public func positions(_ column: Element.Column, _ key: UInt64) -> [Int] {
-    var found: [Int] = []
-    while let position = firstIndex(column, key, from: (found.last ?? -1) + 1) { found.append(position) }
-    return found
+    index?.wrappedValue.all(key, in: column.rawValue) ?? indices.filter { elements[$0].key(column) == key }
   }
 
   public func count(_ column: Element.Column, _ key: UInt64) -> Int {

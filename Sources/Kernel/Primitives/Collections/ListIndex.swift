@@ -62,6 +62,10 @@ struct ListIndex: Sendable {
     return position(of: rank == 0 ? holders.first : holders.rest[rank - 1])
   }
 
+  func all(_ key: UInt64, in column: Int) -> [Int] {
+    columns[column][key].map { [position(of: $0.first)] + $0.rest.map(position) } ?? []
+  }
+
   func count(_ key: UInt64, in column: Int) -> Int { columns[column][key].map { $0.rest.count + 1 } ?? 0 }
 
   private func position(of ticket: Int) -> Int {

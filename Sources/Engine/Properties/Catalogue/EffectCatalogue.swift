@@ -46,7 +46,7 @@ package final class EffectCatalogue: @unchecked Sendable {
   /// Indexed by step; nil for a step that is no call.
   let callModes: [(isAwaited: Bool, isReliable: Bool)?]
   /// Indexed by step.
-  let stepFacts: [(isWait: Bool, handlesRefusal: Bool)]
+  let stepFacts: [StepFacts]
   /// The keys that differ on every attempt.
   let freshKeys: IdentifierSet<NameID>
   /// `Sometimes.all`, which every verdict needs.
@@ -99,6 +99,10 @@ package final class EffectCatalogue: @unchecked Sendable {
   private(set) var copied = IdentifierSet<NameID>()
   /// True if a fallback sends to a queue with `isOperatorQueue`.
   private(set) var hasOperatorQueue = false
+  /// Indexed by step: `effectsLeftToScans`. Empty unless values can be confused.
+  private(set) var leftToScans: [[NameID]] = []
+  /// The answers of `goesWith`, which only some runs need.
+  let companions = SharedCache<EffectAndStates, Bool>()
 
   package init(graph design: Graph, same: [NameID]) {
     let graph = design.withoutPlainBlocks
@@ -115,10 +119,7 @@ package final class EffectCatalogue: @unchecked Sendable {
     self.shared = shared
     isCompensating = graph.stepIDs.map { index[$0].role == .compensating }
     callModes = graph.steps.map { if case .call(let call) = $0.verb { (call.isAwaited, call.isReliable) } else { nil } }
-    stepFacts = graph.steps.map { step in
-      let isWait = if case .wait = step.verb { true } else { false }
-      return (isWait, step.row?.otherwise != nil)
-    }
+    stepFacts = graph.steps.map(StepFacts.init)
     freshKeys = IdentifierSet(graph.names.indices.map { NameID($0) }.filter(graph.isFresh))
     sometimes = Sometimes.all(in: graph)
     isDurable = graph.nodes.map { $0.work == .durable }
@@ -161,6 +162,7 @@ package final class EffectCatalogue: @unchecked Sendable {
     hasOperatorQueue = graph.stepIDs.contains {
       index[$0].role == .fallback && graph[$0].verb.output.map(isOperatorQueue) == true
     }
+    if values.canConfuseValues { leftToScans = graph.stepIDs.map(effectsLeftToScans) }
     expectations = Expectation.all(in: self)
     needsDetails =
       !endlessSteps.isEmpty || values.hasItems || hasControlEvents || !terms.sides.isEmpty || rows.canForget

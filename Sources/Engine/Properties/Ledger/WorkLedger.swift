@@ -489,11 +489,12 @@ final class WorkLedger: Cloneable, @unchecked Sendable {
   /// A block that succeeds has no error any more, and work that begins again is no longer displaced.
   @inline(never)
   private func noteProgress(_ observation: WorkObservation) {
-    if case .performed(let unit, let at) = observation, catalogue.graph[at].verb.isBlock, let work = position(of: unit)
+    if case .performed(let unit, let at) = observation, catalogue.stepFacts[at.index].isBlock,
+      let work = position(of: unit)
     {
       works[work].rare.control.clearError(of: at, in: unit)
     }
-    if case .finished(let unit) = observation, let work = position(of: unit) {
+    if case .finished(let unit) = observation, let work = position(of: unit), !works[work].rare.control.errors.isEmpty {
       works[work].rare.control.clearErrorsOfUndos(in: catalogue.graph)
     }
     guard case .began(let unit, let at) = observation, let work = position(of: unit),

@@ -14,6 +14,10 @@ struct RowCatalogue: Sendable {
   private(set) var commonEffects: IdentifierSet<NameID>
 
   let flow: RowFlow
+  /// The handlers that timers fire or lead to.
+  let timedHandlers: IdentifierSet<HandlerID>
+  /// Indexed by handler: its steps with a row.
+  let rowSteps: [[StepID]]
   /// True if some row expires or is in memory.
   let canForget: Bool
   /// The stream jobs whose rows go back to a checkpoint, so that a replay can take other branches.
@@ -22,6 +26,8 @@ struct RowCatalogue: Sendable {
   init(_ index: GraphIndex, values: ValueCatalogue, shared: [NameID]) {
     let graph = index.graph
     flow = RowFlow(index)
+    timedHandlers = IdentifierSet(flow.handlers(from: graph.handlerIDs.filter { graph[$0].isFiredByTimer }))
+    rowSteps = graph.handlerIDs.map { index.steps(of: $0).filter { graph[$0].row != nil } }
     canForget = graph.rows.contains(where: \.canForget)
     rewindingJobs = IdentifierSet(
       graph.rows.compactMap(\.owner).filter { graph[$0].kind == .stream && graph[$0].state == .rewound })

@@ -128,9 +128,7 @@ extension WorkJudge {
       sums.update(root, default: 0) { $0 &+= part.fingerprint }
     }
     for (position, work) in ledger.works.enumerated() {
-      let steps = catalogue.index.steps(of: work.unit.handler).filter {
-        catalogue.graph[$0].row != nil && work.begun.contains($0)
-      }
+      let steps = catalogue.rows.rowSteps[work.unit.handler.index].filter(work.begun.contains)
       guard !steps.isEmpty else { continue }
       let attempts = (ledger.rows.readers[position]?.count ?? 0) << 1 | (ledger.rows.expired.contains(position) ? 1 : 0)
       for step in steps { add(UInt64(step.index << 8 | attempts), to: work.unit.root) }

@@ -115,8 +115,8 @@ extension Evidence {
     graph.expectations.ends.lazy.compactMap { [self] ending in
       histories(of: ending.row, under: root, item: item).map(\.last).first { last in
         last.writer != nil && ending.states.contains(last.state)
-          && !catalogue.goesWith(name, .row(ending.row, [last.state]))
-          && catalogue.goesWith(name, .row(ending.row, ending.states + [.missing]))
+          && !catalogue.goesWith(name, row: ending.row, in: [last.state])
+          && catalogue.goesWith(name, row: ending.row, in: ending.states + [.missing])
       }
     }.first
   }
@@ -156,10 +156,8 @@ extension Evidence {
   /// True if a timer would visit the row again, and was stopped only because the row repeats its states.
   fileprivate func isCycling(_ history: RowHistory) -> Bool {
     guard !history.last.hasExpired else { return false }
-    let flow = catalogue.rows.flow
-    let timed = flow.handlers(from: graph.handlerIDs.filter { graph[$0].isFiredByTimer })
-    let scans = flow.visits(of: history.row, in: history.last.state).compactMap(graph.scan)
-    return scans.contains { timed.contains(graph[$0].handler) }
+    let scans = catalogue.rows.flow.visits(of: history.row, in: history.last.state).compactMap(graph.scan)
+    return scans.contains { catalogue.rows.timedHandlers.contains(graph[$0].handler) }
       && !visits(to: history).contains { $0.arrivedAt > history.last.at }
   }
 
@@ -210,8 +208,20 @@ extension Evidence {
 }
 
 extension EffectCatalogue {
-  /// True if some handler leads both to the effect and to the state when nothing fails.
-  fileprivate func goesWith(_ name: NameID, _ state: Expectations.Term) -> Bool {
+  struct EffectAndStates: Hashable {
+    let effect: NameID
+    let row: Int
+    let states: [RowState]
+  }
+
+  /// True if some handler leads both to the effect and to one of the states when nothing fails.
+  fileprivate func goesWith(_ name: NameID, row: Int, in states: [RowState]) -> Bool {
+    companions.value(for: EffectAndStates(effect: name, row: row, states: states)) {
+      hasHandler(leadingTo: name, and: .row(row, states))
+    }
+  }
+
+  private func hasHandler(leadingTo name: NameID, and state: Expectations.Term) -> Bool {
     let writes = graph.stepIDs.filter { index[$0].role == .forward && index.establishes(state, $0, names: []) }
     let forward = index.flow { index[$0].role == .forward && !graph[$0].isScan }
     let writers = Set(forward.reversed.reached(from: writes.map { graph[$0].handler.index }))

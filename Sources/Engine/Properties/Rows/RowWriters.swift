@@ -44,8 +44,10 @@ struct RowWriters: Sendable {
 
   /// Takes in an access of a row. Returns the branch that the work took, if the step has any.
   mutating func note(_ event: RowEvent, by work: WorkID, _ catalogue: EffectCatalogue) -> Fork? {
-    let step = catalogue.graph[event.step]
-    guard let access = step.row, let name = step.rowName else { return nil }
+    let step = catalogue.stepFacts[event.step.index]
+    guard let access = catalogue.graph[event.step].row, let name = catalogue.graph[event.step].rowName else {
+      return nil
+    }
     var key = Fingerprinter()
     key.feed(numbers: name.index, access.declared == nil ? event.unit.node.index : -1)
     key.feed(catalogue.value(of: access.field, for: event.unit.lineage))
@@ -117,7 +119,10 @@ extension WorkRecord {
   }
 
   /// For each step and item, the branch that the latest attempt took there.
-  var lastForks: [Fork] { rare.forks.grouped { [UInt64($0.branch.step.index), $0.items.raw] }.compactMap(\.last) }
+  var lastForks: [Fork] {
+    guard rare.forks.count > 1 else { return rare.forks }
+    return rare.forks.grouped { SIMD2(UInt64($0.branch.step.index), $0.items.raw) }.compactMap { $0.last }
+  }
 
   /// True if some attempt took the branch. In the record of an item, that is not one of its siblings.
   func hasTaken(_ branch: Branch) -> Bool { rare.forks.contains { $0.branch == branch } }

@@ -114,16 +114,24 @@ extension Evidence {
   /// The effects that this write leaves to a scan, which visits the row only for another value of theirs.
   func effectsLeftToOthersRow(by write: StepID, in work: Int) -> [NameID] {
     let unit = ledger.works[work].unit
-    guard graph[write].writesRow, let access = graph[write].row, let row = access.declared,
+    guard !catalogue.leftToScans[write.index].isEmpty, let row = graph[write].row?.declared,
       ledger.rows.hasWritten(work, at: write) || ledger.works[work].rare.outdated.contains(write),
       let first = history(of: row, under: unit.root)?.root, first != unit.root
     else { return [] }
-    let scans = catalogue.rows.flow.scans.compactMap { graph[$0].row }.filter { $0.maySelect(after: graph[write]) }
+    return catalogue.leftToScans[write.index].filter {
+      isApplied($0, for: Lineage(root: first)) && !isApplied($0, for: unit.lineage)
+    }
+  }
+}
+
+extension EffectCatalogue {
+  /// The effects with a stated value that the handler of this write does not lead to, and a scan of its row does.
+  func effectsLeftToScans(by write: StepID) -> [NameID] {
+    guard graph[write].writesRow, graph[write].row?.declared != nil else { return [] }
+    let scans = rows.flow.scans.compactMap { graph[$0].row }.filter { $0.maySelect(after: graph[write]) }
     return graph.expectations.once.filter { name in
-      guard catalogue.values.stated.contains(name), !catalogue.reaches(unit.handler, name),
-        scans.compactMap(\.visit).contains(where: { catalogue.reaches($0, name) })
-      else { return false }
-      return isApplied(name, for: Lineage(root: first)) && !isApplied(name, for: unit.lineage)
+      values.stated.contains(name) && !reaches(graph[write].handler, name)
+        && scans.compactMap(\.visit).contains { reaches($0, name) }
     }
   }
 }

@@ -15,6 +15,7 @@ import Testing
     "headway": ["Foundation", "Glibc", "Synchronization"], "Curses": ["Glibc"], "Exploration": ["Synchronization"],
     "ClusterModel": ["Synchronization"], "Remedies": ["Synchronization"], "Searching": ["Synchronization"],
     "GraphFile": ["Synchronization"], "Stepping": ["Synchronization"], "Checking": ["Synchronization"],
+    "Primitives": ["Synchronization"], "LabEngine": ["Synchronization"], "CouplingRuns": ["Synchronization"],
   ]
 
   @Test func `a module imports exactly what it lists, and only from lower layers`() throws {

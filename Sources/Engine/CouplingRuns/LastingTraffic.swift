@@ -17,7 +17,7 @@ struct LastingTraffic: Sendable {
   /// The shortest load that ended before an outage that did no harm.
   private var outlasted: Load?
   private var wasCut = false
-  private var stepsLeft: Int
+  private(set) var stepsLeft: Int
 
   /// Nil for a burst.
   ///
@@ -31,14 +31,17 @@ struct LastingTraffic: Sendable {
     stepsLeft = mostSteps
   }
 
-  /// Runs an outage that begins at the peak of the load. Nil if the load cannot go on, or the run was cut.
-  ///
   /// The traffic lasts twice as long as the outage, since backoffs and breakers hold work up after its end.
+  func load(for outage: SimDuration, addingAtMost requests: Int) -> Load {
+    let longest = stated.length + rate.time(for: requests)
+    return stated.prolonged(to: min(stated.timeUntilPeak + min(outage, longest) * 2, longest), at: rate)
+  }
+
+  /// Runs an outage that begins at the peak of the load. Nil if the load cannot go on, or the run was cut.
   mutating func run(_ fault: Fault, lasting outage: SimDuration, addingAtMost requests: Int, by runs: inout JudgedRuns)
     -> JudgedRuns.Run?
   {
-    let longest = stated.length + rate.time(for: requests)
-    let load = stated.prolonged(to: min(stated.timeUntilPeak + min(outage, longest) * 2, longest), at: rate)
+    let load = load(for: outage, addingAtMost: requests)
     guard isSustained(load, by: runs) else { return nil }
     let result = stepsLeft > 0 ? runs.run(fault, under: load) : nil
     stepsLeft -= result?.steps ?? 0

@@ -50,6 +50,8 @@ struct LimitSearch: Sendable {
   @Boxed private(set) var traffic: OutageTraffic
   @Boxed private var experiments: Experiments
   private var stepsLeft: Int
+  /// Set in a rehearsal, with the position of its place.
+  private var rehearsal: (lookahead: Lookahead, place: Int)?
   /// Those on which the request is done, and then those on which the design declines it.
   private let paths: [(baseline: Experiments.Baseline, usual: RequestOutcome)]
   /// The lengths that are tried in turn until one hurts. The last is the longest that matters.
@@ -72,7 +74,14 @@ struct LimitSearch: Sendable {
     let longest = min(enough, experiments.graph.maxOutage ?? .forever)
     isCapped = longest < enough
     ladder = [.milliseconds(10), .seconds(10), .seconds(600), .hours(6)].filter { $0 < longest } + [longest]
-    crew.rehearsing(places.count, on: &self) { $0.add(places[$1]) }
+    let lookahead = Lookahead(places: places.count, crew: crew)
+    crew.rehearsing(places.count, on: &self) { copy, position in
+      copy.rehearsal = (lookahead, position)
+      copy.add(places[position])
+      lookahead.release(position)
+    } step: {
+      $0.add(places[$1])
+    }
     limits.shortenBacklogs(in: experiments.graph)
   }
 
@@ -113,7 +122,11 @@ struct LimitSearch: Sendable {
     for moment in traffic.momentsForLimit(at: first.place) where length > .zero {
       let use = Use(
         place: first.place, baseline: first.baseline, start: moment.start, usual: first.usual, load: moment)
+      let before = traffic.stepsLeft(at: moment)
       if trial(use, for: length)?.isHarmless == true { continue }
+      if let rehearsal {
+        rehearsal.lookahead.reserve(stepsOfRun: before - traffic.stepsLeft(at: moment), for: rehearsal.place)
+      }
       guard let found = climb(ladder.filter { $0 < length } + [length], at: use), found.bound == .result else {
         continue
       }
@@ -178,7 +191,9 @@ struct LimitSearch: Sendable {
   private mutating func climb(_ lengths: [SimDuration], at use: Use) -> Limit? {
     var harmless: Trial?
     var noticedAt: Use?
-    for length in lengths {
+    var tried: [SimDuration] = []
+    for (position, length) in lengths.enumerated() {
+      if !tried.contains(length) { tried = tryAhead(Array(lengths[position...]), at: use) }
       guard let next = trial(use, for: length) else {
         return harmless.map { Limit(length: $0.length, bound: .steps, shown: $0, noticedAt: noticedAt) }
       }
@@ -196,7 +211,9 @@ struct LimitSearch: Sendable {
     var low = harmless
     var high = harmful
     var within: RequestOutcome?
+    var tried: [SimDuration] = []
     while let length = SimDuration.between(low, high.length) {
+      if !tried.contains(length) { tried = tryAhead(SimDuration.bisections(from: low, to: high.length), at: use) }
       guard let middle = trial(use, for: length) else { return nil }
       if middle.isHarmless { low = length } else { high = middle }
       if middle.isHarmless { within = middle.request }
@@ -208,10 +225,20 @@ struct LimitSearch: Sendable {
     return Limit(length: low, bound: .result, shown: high, within: within)
   }
 
+  /// In a rehearsal under load, uses idle threads for the lengths that may follow the first. Returns those tried.
+  private func tryAhead(_ lengths: @autoclosure () -> [SimDuration], at use: Use) -> [SimDuration] {
+    guard let rehearsal, use.load != nil else { return [] }
+    return rehearsal.lookahead.tryAhead(lengths()) { [self] length in
+      var copy = self
+      _ = copy.trial(use, for: length)
+    }
+  }
+
   /// Nil if the run was cut.
   private mutating func trial(_ use: Use, for length: SimDuration) -> Trial? {
     let fault = Fault.outage(of: use.place, at: use.start, for: max(length, .milliseconds(1)), isCrash: use.isCrash)
     if let load = use.load {
+      if let rehearsal, rehearsal.lookahead.isTaken(traffic.stepsLeft(at: load), before: rehearsal.place) { return nil }
       // Some requests of a load are refused in any outage, so only accepted work counts.
       guard let run = traffic.run(fault, lasting: length, at: load) else { return nil }
       let owed = run.requests.first(where: \.isOwed)
@@ -242,6 +269,18 @@ extension RequestOutcome {
 
 extension SimDuration {
   fileprivate var lessATenth: SimDuration { .milliseconds(microseconds / 1_000 * 9 / 10) }
+
+  /// The lengths that the first three levels of a bisection may try, level by level.
+  fileprivate static func bisections(from low: SimDuration, to high: SimDuration) -> [SimDuration] {
+    var (ranges, lengths) = ([(low: low, high: high)], [SimDuration]())
+    while lengths.count < 7, !ranges.isEmpty {
+      let range = ranges.removeFirst()
+      guard let middle = between(range.low, range.high) else { continue }
+      lengths.append(middle)
+      ranges += [(range.low, middle), (middle, range.high)]
+    }
+    return lengths
+  }
 
   /// A round length near the geometric mean; nil if the two are within 5% or a millisecond of each other.
   fileprivate static func between(_ low: SimDuration, _ high: SimDuration) -> SimDuration? {

@@ -7,17 +7,34 @@ package import Searching
 
 /// The outages that a check runs after its search, and what they show.
 package struct OutageStudy: Sendable {
+  /// The runs without faults with which a study begins. They depend on each other, so one thread makes them.
+  package struct Start: Sendable {
+    @Boxed fileprivate var graph: Graph
+    @Boxed fileprivate var experiments: Experiments?
+    @Boxed fileprivate var traffic: OutageTraffic
+
+    package init(of graph: Graph, _ options: RunOptions, pace: @escaping @Sendable () -> Pace) {
+      let experiments = Experiments(graph, options, pace: pace)
+      let deployment = experiments?.deployment ?? Deployment(graph, logs: options.logs.deployed)
+      let runs = JudgedRuns(deployment, seed: options.seed, pace: pace)
+      _graph = Boxed(wrappedValue: graph)
+      _experiments = Boxed(wrappedValue: experiments)
+      _traffic = Boxed(wrappedValue: OutageTraffic(in: graph, runs: runs, canOweWork: experiments?.canOweWork ?? true))
+    }
+
+    /// Also makes the run that the first limit under load will probably wait for.
+    package func workAhead() { traffic.runLongestLoads() }
+  }
+
   package private(set) var limits = OutageLimits()
   /// Has only the runs that violate an expectation.
   package let tally: SearchTally
   /// As `SearchReport.outageGaps`.
   package private(set) var gaps: [String]
 
-  package init(of graph: Graph, _ options: RunOptions, crew: any Crew, pace: @escaping @Sendable () -> Pace) {
-    let experiments = Experiments(graph, options, pace: pace)
-    let deployment = experiments?.deployment ?? Deployment(graph, logs: options.logs.deployed)
-    let runs = JudgedRuns(deployment, seed: options.seed, pace: pace)
-    var traffic = OutageTraffic(in: graph, runs: runs, canOweWork: experiments?.canOweWork ?? true)
+  package init(from start: Start, crew: any Crew) {
+    let (graph, experiments) = (start.graph, start.experiments)
+    var traffic = start.traffic
     gaps = experiments?.emptyPromises ?? []
     // Nothing flows to a dead-letter queue without another fault.
     let places = graph.outagePlaces.filter { if case .channel(let id) = $0 { graph[id].parksFor == nil } else { true } }
@@ -30,7 +47,7 @@ package struct OutageStudy: Sendable {
     }
     tally = traffic.runs.tally
     gaps += traffic.takeGaps()
-    if deployment.graph.limitingJitters.contains(.full) {
+    if traffic.runs.deployment.graph.limitingJitters.contains(.full) {
       gaps.append("outages for the unluckiest request in 1,000, since `jitter: full` has no shortest wait")
     }
   }
@@ -41,7 +58,7 @@ extension OutageLimits {
     measuring graph: Graph, _ options: RunOptions, crew: any Crew = OneByOne(),
     pace: @escaping @Sendable () -> Pace = { .goOn }
   ) {
-    self = OutageStudy(of: graph, options, crew: crew, pace: pace).limits
+    self = OutageStudy(from: .init(of: graph, options, pace: pace), crew: crew).limits
   }
 
   init(measuring places: [Edge.End], in experiments: Experiments, crew: any Crew) {

@@ -91,11 +91,24 @@ struct OutageTraffic: Sendable {
     }
   }
 
+  /// What the runs at such moments may still take.
+  func stepsLeft(at moment: Moment) -> Int { moment.lasting.flatMap { loads[$0].lasting?.stepsLeft } ?? stepsLeft }
+
   /// Runs one trial for a limit. Nil if the run was cut.
   mutating func run(_ fault: Fault, lasting length: SimDuration, at moment: Moment) -> JudgedRuns.Run? {
     guard let position = moment.lasting else { return run(fault, under: moment.load) }
-    let added = hasSharedLimits ? Self.mostAddedForLimit + roomToFill : Self.fewestAdded
+    let added = requestsAddedForLimit
     return loads[position].lasting?.run(fault, lasting: length, addingAtMost: added, by: &runs)
+  }
+
+  private var requestsAddedForLimit: Int { hasSharedLimits ? Self.mostAddedForLimit + roomToFill : Self.fewestAdded }
+
+  /// Runs each load without a fault, for as long as a limit prolongs it. Only the cache of `runs` keeps the result.
+  func runLongestLoads() {
+    guard hasSharedLimits || canCrowd else { return }
+    for lasting in loads.compactMap(\.lasting) {
+      _ = runs.calmRun(under: lasting.load(for: .forever, addingAtMost: requestsAddedForLimit))
+    }
   }
 
   /// Runs each kind of outage that `rides_out` covers. Every place gets one kind before any gets the next.

@@ -8,6 +8,9 @@ public protocol Crew: Sendable {
   /// How many pieces it can do at a time. This may decide what is computed ahead, and never a result.
   var jobs: Int { get }
 
+  /// How many more it could begin at this moment. The same holds for this.
+  var idleJobs: Int { get }
+
   func map<Result: Sendable>(_ count: Int, _ body: @escaping @Sendable (Int) -> Result) -> [Result]
 
   /// Runs jobs while the results of earlier ones are read, so that no thread waits for the end of a batch.
@@ -21,29 +24,36 @@ public protocol Crew: Sendable {
 }
 
 extension Crew {
-  /// Takes steps that depend on each other, in order. Meanwhile the other threads rehearse later steps on copies of the
-  /// state, so that those find their costly parts in a `SharedCache`. The result is that of a plain loop.
+  public var idleJobs: Int { jobs - 1 }
+
+  /// Takes steps that depend on each other, with the result of a plain loop.
+  ///
+  /// Several threads first rehearse the steps, each on a copy of the state that may lack some earlier ones. The real
+  /// step then finds its costly parts in a `SharedCache`.
+  ///
+  /// - Parameter rehearse: replaces `step` on the copies.
   public func rehearsing<State: Sendable>(
-    _ count: Int, on state: inout State, step: @escaping @Sendable (inout State, Int) -> Void
+    _ count: Int, on state: inout State, by rehearse: (@Sendable (inout State, Int) -> Void)? = nil,
+    step: @escaping @Sendable (inout State, Int) -> Void
   ) {
     guard jobs > 1, count > 1 else {
       for position in 0..<count { step(&state, position) }
       return
     }
-    let latest = Mutex(state)
-    var done = 0
-    pipeline { unread -> (@Sendable () -> Void)? in
-      // A rehearsal far ahead could do work for which the real step has no budget left.
-      guard unread < 4 * jobs, done + unread < count else { return nil }
-      return { [position = done + unread] in
-        var copy = latest.withLock { $0 }
-        step(&copy, position)
+    let shared = Mutex(Rehearsals(state: state))
+    _ = map(count) { position in
+      var copy = shared.withLock { $0.guess ?? $0.state }
+      (rehearse ?? step)(&copy, position)
+      shared.withLock { [copy] shared in
+        shared.finished.insert(position)
+        shared.guess = position > shared.taken ? copy : nil
+        while shared.finished.contains(shared.taken) {
+          step(&shared.state, shared.taken)
+          shared.taken += 1
+        }
       }
-    } receive: {
-      step(&state, done)
-      latest.withLock { [state] in $0 = state }
-      done += 1
     }
+    state = shared.withLock { $0.state }
   }
 
   public func pipeline<Result: Sendable>(next: (Int) -> (@Sendable () -> Result)?, receive: (Result) -> Void) {
@@ -54,6 +64,15 @@ extension Crew {
       receive(unread.removeFirst()())
     }
   }
+}
+
+private struct Rehearsals<State> {
+  /// After the real steps so far. Each is taken by the thread that ends the last rehearsal up to it.
+  var state: State
+  var taken = 0
+  /// The result of a rehearsal beyond those. The next one begins there, so that it knows about how much budget is left.
+  var guess: State?
+  var finished: Set<Int> = []
 }
 
 /// One pair of hands.

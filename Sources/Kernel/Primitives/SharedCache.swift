@@ -15,7 +15,7 @@ public final class SharedCache<Key: Hashable & Sendable, Value: Sendable>: Senda
   /// - Parameter capacity: with more results than this, all are forgotten.
   public init(capacity: Int = .max) { self.capacity = capacity }
 
-  /// - Parameter compute: must not ask for the same key.
+  /// - Parameter compute: must not ask for the same key, or wait for a `Crew`, whose threads may be waiting for it.
   public func value(for key: Key, compute: () -> Value) -> Value {
     let entry = entries.withLock { entries in
       if let known = entries[key] { return known }

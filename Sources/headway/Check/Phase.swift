@@ -23,6 +23,7 @@ enum Phase: String, CaseIterable {
   /// All actions from now on are those of this phase.
   func enter() {
     guard Self.isCounted else { return }
+    ActionCount.start()
     Self.account.withLock { account in
       let total = ActionCount.total
       account.actions[account.present, default: 0] += total - account.counted

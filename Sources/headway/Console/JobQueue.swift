@@ -15,6 +15,10 @@ final class JobQueue<Result: Sendable>: Sendable {
   private let state = Mutex(State())
   private let waitingJobs = Semaphore()
   private let finishedJobs = Semaphore()
+  private let permits: Semaphore
+
+  /// - Parameter permits: those of the `Workers`. A thread has one while it runs, and none while it waits.
+  init(permits: Semaphore) { self.permits = permits }
 
   func add(_ job: @escaping @Sendable () -> Result) {
     state.withLock { state in
@@ -28,7 +32,10 @@ final class JobQueue<Result: Sendable>: Sendable {
   func work() {
     while true {
       waitingJobs.wait()
-      guard runNext() else { return }
+      guard let job = takeJob() else { return }
+      permits.wait()
+      run(job)
+      permits.signal()
       finishedJobs.signal()
     }
   }
@@ -37,7 +44,13 @@ final class JobQueue<Result: Sendable>: Sendable {
   func nextResult() -> Result {
     while true {
       if let result = takeResult() { return result }
-      if waitingJobs.tryWait() { _ = runNext() } else { finishedJobs.wait() }
+      if waitingJobs.tryWait(), let job = takeJob() {
+        run(job)
+      } else {
+        permits.signal()
+        finishedJobs.wait()
+        permits.wait()
+      }
     }
   }
 
@@ -46,15 +59,18 @@ final class JobQueue<Result: Sendable>: Sendable {
     for _ in 0..<workers { waitingJobs.signal() }
   }
 
-  private func runNext() -> Bool {
-    let (number, job) = state.withLock { state in
+  private typealias Job = (number: Int, body: @Sendable () -> Result)
+
+  private func takeJob() -> Job? {
+    state.withLock { state in
       defer { state.started += 1 }
-      return (state.started, state.jobs.removeValue(forKey: state.started))
+      return state.jobs.removeValue(forKey: state.started).map { (state.started, $0) }
     }
-    guard let job else { return false }
-    let result = job()
-    state.withLock { _ = $0.results.updateValue(result, forKey: number) }
-    return true
+  }
+
+  private func run(_ job: Job) {
+    let result = job.body()
+    state.withLock { _ = $0.results.updateValue(result, forKey: job.number) }
   }
 
   private func takeResult() -> Result? {
@@ -66,14 +82,20 @@ final class JobQueue<Result: Sendable>: Sendable {
   }
 }
 
-private final class Semaphore: @unchecked Sendable {
+final class Semaphore: @unchecked Sendable {
   private let value = UnsafeMutablePointer<sem_t>.allocate(capacity: 1)
 
-  init() { sem_init(value, 0, 0) }
+  init(count: Int = 0) { sem_init(value, 0, UInt32(count)) }
 
   deinit {
     sem_destroy(value)
     value.deallocate()
+  }
+
+  var count: Int {
+    var count: Int32 = 0
+    sem_getvalue(value, &count)
+    return Int(count)
   }
 
   func signal() { sem_post(value) }

@@ -5,6 +5,15 @@ import Primitives
 /// pieces: how many threads there are changes nothing but the time.
 struct Workers: Crew {
   let jobs: Int
+  /// For the threads beside the caller. A job may use its crew too, and still at most `jobs` threads run at a time.
+  private let permits: Semaphore
+
+  init(jobs: Int) {
+    self.jobs = jobs
+    permits = Semaphore(count: max(0, jobs - 1))
+  }
+
+  var idleJobs: Int { permits.count }
 
   /// How many processors the system has on line, as far as it says.
   static var processors: Int { max(1, min(64, sysconf(Int32(_SC_NPROCESSORS_ONLN)))) }
@@ -39,7 +48,7 @@ struct Workers: Crew {
         receive($0)
       }
     }
-    let queue = JobQueue<Result>()
+    let queue = JobQueue<Result>(permits: permits)
     var threads: [pthread_t] = []
     var unread = 0
     while true {

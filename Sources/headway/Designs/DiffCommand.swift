@@ -59,8 +59,8 @@ struct DiffCommand: ParsableCommand {
     let line = ProgressLine(isSilent: output.place.quiet)
     // Runs can show a difference that no rated edit names.
     let isSame = report.changes.isEmpty && before.graph == after.graph
-    let studies = Workers(jobs: 2).map(2) { isSame ? nil : Self.study(designs[$0], limits[$0], line) }
-    let outages = studies.map { $0?.limits }
+    let studies = designs.indices.map { isSame ? nil : Self.study(designs[$0], limits[$0], line) }
+    let outages = Workers(jobs: 2).map(2) { studies[$0]?.finish(crew: Workers.all).limits }
     let checks = Workers(jobs: 2).map(2) { [depth = depth.chosen ?? .full] in
       isSame ? nil : Self.check(designs[$0], after: studies[$0], depth, limits[$0], line)
     }
@@ -80,16 +80,15 @@ struct DiffCommand: ParsableCommand {
     if !exitZero, let worst, worst <= failOn { throw CommandFailure.verdict(1) }
   }
 
-  private static func study(_ loaded: LoadedGraph, _ limit: WorkLimit, _ line: ProgressLine) -> OutageStudy? {
-    guard let graph = loaded.graph, !loaded.searchesForEvidence else { return nil }
-    return OutageStudy(of: graph, RunOptions(), crew: Workers.all) { [file = Notes.oneLine(loaded.file)] in
+  private static func study(_ loaded: LoadedGraph, _ limit: WorkLimit, _ line: ProgressLine) -> PendingStudy? {
+    PendingStudy(of: loaded, CheckOptions()) { [file = Notes.oneLine(loaded.file)] _ in
       line.update("\(file): measuring outage limits")
       return limit.allowsMore() ? .goOn : .stop
     }
   }
 
   private static func check(
-    _ loaded: LoadedGraph, after study: OutageStudy?, _ depth: SearchDepth, _ limit: WorkLimit, _ line: ProgressLine
+    _ loaded: LoadedGraph, after study: PendingStudy?, _ depth: SearchDepth, _ limit: WorkLimit, _ line: ProgressLine
   ) -> GraphReport {
     var options = CheckOptions()
     options.isTraced = false
@@ -97,14 +96,11 @@ struct DiffCommand: ParsableCommand {
     options.notesWays = true
     options.isFinal = true
     let file = Notes.oneLine(loaded.file)
-    let progress: @Sendable (Progress) -> Pace = { progress in
+    var part = Lab.partWithoutStudy(of: loaded, options, crew: Workers.all) { progress in
       line.update("checking \(file): \(progress.words)")
       return limit.pace(at: progress)
     }
-    var searching = options
-    searching.studiesOutages = false
-    var part = Lab.part(of: loaded, searching, .everything, crew: Workers.all, progress: progress)
-    part.studyOutages(of: loaded, options, from: study, crew: Workers.all, progress: progress)
+    part.add(study, of: loaded, options, crew: Workers.all)
     return Lab.join([part], of: loaded, options)
   }
 

@@ -35,9 +35,9 @@ struct LabDesign: Sendable {
   /// - Parameter earlier: the failures of the design before an edit. They are repeated first.
   func check(faults: Int, after earlier: [ViolationReport] = [], _ work: LabJob) -> GraphReport {
     var checking = checkOptions(faults: faults)
-    checking.earlierFailures = earlier
+    checking.firstSites = Set(earlier.flatMap(\.faults).compactMap(\.site))
     var observer = FindingsObserver { work.publish(.found($0)) }
-    observer.wantsReplays = true
+    observer.earlierFailures = earlier
     var report = Lab.check(
       loaded, checking, regressions: savedRuns, crew: Workers.all, onFindings: observer,
       earlyStop: DepthOption.ofProject == nil ? EarlyStop() : nil

@@ -59,6 +59,7 @@ extension LabLoop {
     // While pairs of faults are tried, the complete list of the single faults stays.
     let found: [ViolationReport]? =
       if checked == nil, case .found(let violations)? = job.takePartialResult() { violations } else { nil }
+    if let found { lastFailures = found }
     let status = ProblemList.Status.running(job.words)
     if found != nil || status != state.problems.status { handle(.checking(status, found: found)) }
   }

@@ -44,7 +44,7 @@ final class LabLoop {
   var jobs = JobTable<LabTask, LabResult>()
   /// The last check, by how many faults at a time it tried.
   var checked: (faults: Int, report: GraphReport)?
-  /// The faults that failed the last check, with which the check after an edit begins.
+  /// What the last check has found, with which the check after an edit begins.
   var lastFailures: [ViolationReport] = []
   /// True while the user waits for the check that is running.
   var awaitsCheck = false

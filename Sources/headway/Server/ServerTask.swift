@@ -41,11 +41,10 @@ extension ProjectDesign {
   /// - Parameter earlier: the failures of the design before an edit. They are repeated first.
   func check(at path: String, after earlier: [ViolationReport], _ work: Job<ServerResult>) -> GraphReport {
     let pace: @Sendable () -> Pace = { work.pace() }
-    var options = LabDesign(loaded: loaded, options: RunOptions(), path: path).checkOptions(faults: 1)
-    options.earlierFailures = earlier
+    let options = LabDesign(loaded: loaded, options: RunOptions(), path: path).checkOptions(faults: 1)
     var report = Lab.check(
       loaded, options, regressions: Regressions.runs(beside: .file(path: path)), crew: Workers.all,
-      onFindings: loaded.graph?.takesLongToCheck == true ? observer(options.run, work) : nil,
+      onFindings: loaded.graph?.showsFailuresEarly == true ? observer(options.run, after: earlier, work) : nil,
       earlyStop: DepthOption.ofProject == nil ? EarlyStop() : nil
     ) { _ in pace() }
     guard pace() == .goOn else { return report }
@@ -62,13 +61,14 @@ extension ProjectDesign {
   }
 
   /// Publishes the first failures at once, and again whenever their number has doubled, since stories cost runs too.
-  private func observer(_ options: RunOptions, _ work: Job<ServerResult>) -> FindingsObserver {
+  private func observer(_ options: RunOptions, after earlier: [ViolationReport], _ work: Job<ServerResult>)
+    -> FindingsObserver
+  {
     let latest = Mutex((report: Lab.report(on: loaded), published: 0))
     var observer = FindingsObserver { found in
       let failing = found.filter { !$0.isDeclared }
       let (before, published) = latest.withLock { $0 }
-      // The failures of a template are weighed only after its search.
-      guard failing.count >= max(1, 2 * published), !loaded.isImported else { return }
+      guard failing.count >= max(1, 2 * published) else { return }
       latest.withLock { $0.published = failing.count }
       var report = before
       report.search = SearchReport(faults: 1, runs: 0, states: 0, isComplete: false, violations: failing)
@@ -76,7 +76,7 @@ extension ProjectDesign {
       work.publish(.found(adding(drift, to: report)))
     }
     observer.beforeSearch = { report in latest.withLock { $0.report = report } }
-    observer.wantsReplays = true
+    observer.earlierFailures = earlier
     return observer
   }
 

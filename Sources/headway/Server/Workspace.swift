@@ -27,7 +27,7 @@ struct Workspace {
   private var root: (named: String, real: String)?
   private var buffers: [String: TextDocument] = [:]
   private(set) var designs: [String: Design] = [:]
-  /// What the last check of each design has found. It outlasts edits. For lookup only.
+  /// What the last check of each design has found, even if it was cancelled. It outlasts edits. For lookup only.
   private(set) var failures: [String: [ViolationReport]] = [:]
   /// The designs that have to be read again, or for the first time.
   private var outdated: Set<String> = []
@@ -114,7 +114,7 @@ struct Workspace {
   mutating func show(check report: GraphReport, of path: String, isRunning: Bool) {
     let marks = Mark.all(of: report, isChecked: true, isRunning: isRunning, documents: document(of:))
     designs[path]?.marks = marks
-    if !isRunning { failures[path] = report.search?.violations }
+    failures[path] = report.search?.violations
   }
 
   // MARK: Queries

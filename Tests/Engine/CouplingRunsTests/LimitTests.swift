@@ -115,7 +115,8 @@ import Tracing
   @Test func `the runs for limits are judged`() throws {
     let text = Self.retrying("jitter: none") + "\nexpect: {rides_out: {pay: 1m}}"
     let graph = try #require(Lab.load(Array(text.utf8), file: "design.yaml").graph)
-    #expect(OutageStudy(of: graph, options) { .goOn }.tally.findings.contains { $0.breaksRidesOut })
+    let study = OutageStudy(from: .init(of: graph, options) { .goOn }, crew: OneByOne())
+    #expect(study.tally.findings.contains { $0.breaksRidesOut })
   }
 
   private static func retrying(_ setting: String) -> String {

@@ -15,7 +15,7 @@ struct RepairOrderTests {
     var behavior: [BehaviorChange] = []
   }
 
-  private final class TableGoal: Goal {
+  private final class TableGoal: SerialGoal {
     struct Result: Trial {
       let draft: Draft
       let problems: [String]

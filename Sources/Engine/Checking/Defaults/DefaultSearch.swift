@@ -36,7 +36,8 @@ struct DefaultSearch: Sendable {
   /// - Parameter earlier: the failure of a trial with these defaults and others.
   private init(bisecting defaults: [OpenDefault], _ trial: DefaultTrial, after earlier: DefaultTrial.Failure?) {
     self.trial = trial
-    switch defaults.count == 1 ? trial.outcome(with: defaults) : trial.quickOutcome(with: defaults, after: earlier) {
+    // The failure of a single default is reported, so it must not depend on the others.
+    switch trial.outcome(with: defaults, after: defaults.count > 1 ? earlier : nil) {
     case .passes: harmless = defaults
     case .unfinished: unfinished = defaults
     case .fails(let failure) where defaults.count == 1: harmful = [(defaults, failure)]

@@ -46,7 +46,6 @@ final class DefaultTrial: Sendable {
     options.isFinal = false
     // No command repeats an interleaving.
     options.isExhaustive = false
-    options.earlierFailures = []
     self.crew = crew
     self.loaded = loaded
     self.original = original
@@ -54,21 +53,8 @@ final class DefaultTrial: Sendable {
     self.pace = pace
   }
 
-  /// Its failure is the first one that a single thread comes to, so it is the same for any number of jobs.
-  func outcome(with defaults: [OpenDefault]) -> Outcome {
-    let outcome = quickOutcome(with: defaults, after: nil)
-    guard case .fails = outcome, crew.jobs > 1 else { return outcome }
-    return self.outcome(with: defaults, crew: OneByOne(), after: nil)
-  }
-
-  /// Which failure it has depends on the timing of the threads, so no report may show that.
-  ///
-  /// - Parameter earlier: its faults are tried first.
-  func quickOutcome(with defaults: [OpenDefault], after earlier: Failure?) -> Outcome {
-    outcome(with: defaults, crew: crew, after: earlier)
-  }
-
-  private func outcome(with defaults: [OpenDefault], crew: any Crew, after earlier: Failure?) -> Outcome {
+  /// - Parameter earlier: that of a trial with more defaults. Its faults are tried first.
+  func outcome(with defaults: [OpenDefault], after earlier: Failure? = nil) -> Outcome {
     guard pace() == .goOn, let edited = loaded.running(with: defaults) else { return .unfinished }
     let hasFailed = Atomic(false)
     let hasViolation = Atomic(false)
@@ -81,14 +67,17 @@ final class DefaultTrial: Sendable {
     observer.beforeSearch = { report in
       if self.failedScenario(in: report) != nil { hasFailed.store(true, ordering: .relaxed) }
     }
-    var options = options(for: defaults)
-    options.earlierFailures = [earlier?.violation].compactMap(\.self)
-    let report = Lab.check(edited, options, crew: crew, onFindings: observer) { progress in
+    let progress: ProgressHandler = { progress in
       // A failure by poison is easily dismissed, so the other short faults still get their turn.
       let isPastShortFaults = progress.round.map { $0 > .shortFaults } ?? true
       let isDecided = hasFailed.load(ordering: .relaxed) || isPastShortFaults && hasViolation.load(ordering: .relaxed)
       return isDecided ? .stop : self.pace()
     }
+    let options = options(for: defaults, after: earlier)
+    // On one thread, so that the first failure is the same for any number of jobs.
+    var part = Lab.partWithoutStudy(of: edited, options, onFindings: observer, progress: progress)
+    part.add(PendingStudy(of: edited, options, progress: progress), of: edited, options, crew: crew)
+    let report = Lab.join([part], of: edited, options)
     if let found = report.search?.violations.filter(isNew).min(by: { $0.cause < $1.cause }) {
       return .fails(failure(of: found))
     }
@@ -99,8 +88,12 @@ final class DefaultTrial: Sendable {
   }
 
   /// Most designs with rows leave some `concurrency` open, so its trial must not double the time of their check.
-  private func options(for defaults: [OpenDefault]) -> CheckOptions {
-    guard defaults.allSatisfy(\.isOfModel) else { return options }
+  private func options(for defaults: [OpenDefault], after earlier: Failure?) -> CheckOptions {
+    guard defaults.allSatisfy(\.isOfModel) else {
+      var whole = options
+      whole.firstSites.formUnion(earlier?.violation?.faults.compactMap(\.site) ?? [])
+      return whole
+    }
     var narrow = options
     narrow.onlyNodes = defaults.map(\.node)
     narrow.faults = 1

@@ -1,7 +1,7 @@
 import GraphNodes
 import LabEngine
 import Primitives
-public import ProgressGraph
+import ProgressGraph
 public import Results
 import Searching
 
@@ -12,14 +12,15 @@ public struct FindingsObserver: Sendable {
   let receive: @Sendable ([ViolationReport]) -> Void
   /// Receives the report so far: after the design rules, and after the saved runs and scenarios.
   package var beforeSearch: @Sendable (GraphReport) -> Void = { _ in }
-  /// Whether it first gets those `CheckOptions.earlierFailures` that their runs still show.
-  package var wantsReplays = false
+  /// Those of an earlier version of the design. Before the search, it gets the ones that their runs still show.
+  package var earlierFailures: [ViolationReport] = []
 
   public init(_ receive: @escaping @Sendable ([ViolationReport]) -> Void) { self.receive = receive }
 
   /// Tells it of the replayed failures. The observer that it returns keeps each until the search has found it too.
-  func beginning(with replays: @autoclosure () -> [ViolationReport]) -> FindingsObserver {
-    guard wantsReplays, case let replayed = replays(), !replayed.isEmpty else { return self }
+  func afterReplays(in summary: SearchSummary, _ progress: ProgressHandler) -> FindingsObserver {
+    let replayed = summary.repeating(earlierFailures, progress)
+    guard !replayed.isEmpty else { return self }
     receive(replayed)
     var observer = FindingsObserver { found in
       receive(found + replayed.filter { !found.contains(where: $0.isSameFailure) })
@@ -30,10 +31,10 @@ public struct FindingsObserver: Sendable {
 }
 
 extension SearchSummary {
-  /// What the runs of the earlier failures show in this version of the design.
-  func repeatedFailures(_ progress: ProgressHandler) -> [ViolationReport] {
+  /// What the runs of these failures show in this version of the design.
+  fileprivate func repeating(_ failures: [ViolationReport], _ progress: ProgressHandler) -> [ViolationReport] {
     guard let design = loaded.graph, !loaded.isImported else { return [] }
-    let earlier = options.earlierFailures.filter { $0.path == nil }
+    let earlier = failures.filter { $0.path == nil }
     return earlier.enumerated().compactMap { position, failure in
       let status = Progress(part: .replay, runs: position, total: earlier.count, states: 0)
       let seed = failure.seed ?? options.run.seed
@@ -48,9 +49,4 @@ extension SearchSummary {
       return repeated
     }
   }
-}
-
-extension Graph {
-  /// True for a design of the size of an application, whose first failures are worth showing before its check ends.
-  public var takesLongToCheck: Bool { steps.count >= 24 }
 }

@@ -46,9 +46,8 @@ public struct CheckOptions: Equatable, Sendable {
   package var skipsRaces = false
   /// Whether the search is followed by an `OutageStudy`.
   package var studiesOutages = true
-  /// Those of an earlier version of the design. The search begins with their faults. Before that, their runs are
-  /// repeated for the `FindingsObserver`. They change nothing in the report of a complete search.
-  package var earlierFailures: [ViolationReport] = []
+  /// The search begins with the faults at these sites.
+  package var firstSites: Set<NamedFault.Site> = []
   /// Whether the report has `SearchReport.harms`.
   package var notesHarms = false
   /// The names of scenarios that are not run.
@@ -82,7 +81,7 @@ public struct CheckOptions: Equatable, Sendable {
     search.stateLimit = stateLimit
     search.mostActions = mostActions
     search.thinsRepeats = mostActions != .max
-    search.firstSites = Set(earlierFailures.flatMap(\.faults).compactMap(\.site))
+    search.firstSites = firstSites
     search.onlySites = onlySites
     search.onlyNodes = onlyNodes
     search.skipsRaces = skipsRaces
@@ -118,6 +117,22 @@ extension Lab {
     crew: any Crew = OneByOne(), onFindings: FindingsObserver? = nil, earlyStop: EarlyStop? = nil,
     progress: @escaping @Sendable (Results.Progress) -> Pace = { _ in .goOn }
   ) -> GraphPart {
+    let study = share.hasRest ? PendingStudy(of: loaded, options, progress: progress) : nil
+    var part = crew.beginning(study) {
+      partWithoutStudy(
+        of: loaded, options, share, regressions: regressions, crew: crew, onFindings: onFindings, earlyStop: earlyStop,
+        progress: progress)
+    }
+    part.add(study, of: loaded, options, crew: crew)
+    return part
+  }
+
+  /// A `part` before its outage study, for a caller that decides when that is made.
+  package static func partWithoutStudy(
+    of loaded: LoadedGraph, _ options: CheckOptions, _ share: Share = .everything, regressions: [SavedRun] = [],
+    crew: any Crew = OneByOne(), onFindings: FindingsObserver? = nil, earlyStop: EarlyStop? = nil,
+    progress: @escaping @Sendable (Results.Progress) -> Pace
+  ) -> GraphPart {
     var part = GraphPart()
     var report = report(on: loaded)
     guard let graph = loaded.graph else { return GraphPart(rest: share.hasRest ? report : nil) }
@@ -132,7 +147,7 @@ extension Lab {
       if let rules = options.rules { applyRules(to: loaded, rules, &report) }
       judgeBudgets(of: loaded, options.rules ?? RuleOptions(), into: &report)
       onFindings?.beforeSearch(report)
-      onFindings = onFindings?.beginning(with: summary.repeatedFailures(progress))
+      onFindings = onFindings?.afterReplays(in: summary, progress)
       part.isWhole =
         execute(regressions, on: loaded, into: &report, progress)
         && runScenarios(of: loaded, deployment, options, into: &report, &reached, &tested, progress)
@@ -157,10 +172,6 @@ extension Lab {
       part.search = summary.slice(of: result)
       searched = result.tally.reached
       part.search = part.search.map { summary.addingRandomRound(of: search, after: result, to: $0, progress) }
-    }
-    if share.hasRest, var slice = part.search {
-      summary.addOutages(to: &slice, crew: crew, progress: progress)
-      part.search = slice
     }
     if let coverage = part.search?.coverage {
       reached.formUnion(searched)

@@ -1,34 +1,10 @@
-package import CouplingRuns
+import CouplingRuns
 import GraphNodes
 package import LabEngine
 package import Primitives
 import ProgressGraph
-package import Results
+import Results
 import Searching
-import Synchronization
-
-/// The `OutageStudy` is part of every check, whether or not its limits are printed, because its runs can fail.
-extension SearchSummary {
-  func addOutages(
-    to slice: inout SearchSlice, from finished: OutageStudy? = nil, crew: any Crew, progress: @escaping ProgressHandler
-  ) {
-    let hasEnded = slice.isComplete && (slice.rounds.stop ?? .depth) == .depth
-    // The steps of a template without expectations are guesses.
-    guard let graph = loaded.graph, hasEnded, options.faults > 0, options.studiesOutages, !loaded.searchesForEvidence
-    else { return }
-    var status = Progress(
-      part: .search, runs: slice.runs, total: slice.runs, states: slice.states.values.count, tried: slice.runs)
-    status.isMeasuringLimits = true
-    let isStopped = Atomic(false)
-    let pace: @Sendable () -> Pace = { [status] in
-      if !isStopped.load(ordering: .relaxed), progress(status) == .stop { isStopped.store(true, ordering: .relaxed) }
-      return isStopped.load(ordering: .relaxed) ? .stop : .goOn
-    }
-    let study = finished ?? OutageStudy(of: graph, options.run, crew: crew, pace: pace)
-    slice.outages = StudiedOutages(limits: study.limits, gaps: study.gaps, found: found(in: study.tally, joinedBy: nil))
-    if isStopped.load(ordering: .relaxed) { slice.noteStopAfterRounds() }
-  }
-}
 
 extension SearchSlice {
   mutating func noteStopAfterRounds() {
@@ -39,17 +15,19 @@ extension SearchSlice {
 }
 
 extension GraphPart {
-  /// Completes a part that was made without `studiesOutages`.
-  ///
-  /// - Parameter finished: a study of this design under the same options, which is then not made again.
-  package mutating func studyOutages(
-    of loaded: LoadedGraph, _ options: CheckOptions, from finished: OutageStudy? = nil, crew: any Crew,
-    progress: @escaping @Sendable (Results.Progress) -> Pace
-  ) {
-    guard let graph = loaded.graph, var slice = search else { return }
-    let deployment = Deployment(graph, logs: options.run.logs.deployed)
-    SearchSummary(deployment: deployment, loaded: loaded, options: options)
-      .addOutages(to: &slice, from: finished, crew: crew, progress: progress)
+  /// Completes a `Lab.partWithoutStudy`, unless its search has ended early.
+  package mutating func add(_ pending: PendingStudy?, of loaded: LoadedGraph, _ options: CheckOptions, crew: any Crew) {
+    guard let pending, let graph = loaded.graph, var slice = search, slice.isComplete,
+      (slice.rounds.stop ?? .depth) == .depth
+    else { return }
+    let searched = Progress(
+      part: .search, runs: slice.runs, total: slice.runs, states: slice.states.values.count, tried: slice.runs)
+    let study = pending.finish(after: searched, crew: crew)
+    let summary = SearchSummary(
+      deployment: Deployment(graph, logs: options.run.logs.deployed), loaded: loaded, options: options)
+    let found = summary.found(in: study.tally, joinedBy: nil)
+    slice.outages = StudiedOutages(limits: study.limits, gaps: study.gaps, found: found)
+    if pending.isStopped { slice.noteStopAfterRounds() }
     search = slice
   }
 }

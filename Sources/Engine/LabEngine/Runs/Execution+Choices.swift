@@ -14,9 +14,11 @@ extension Execution {
     }
   }
 
-  /// Goes on as if it had begun with these choices. Precondition: they name no branches, and differ from its own only
-  /// in choices that are still to come.
-  package mutating func replaceChoices(with choices: ForcedChoices) { simulator.forced = choices }
+  /// Goes on as if it had begun with these choices. They must differ from its own only in those still to come.
+  package mutating func replaceChoices(with choices: ForcedChoices) {
+    precondition(choices.branches.isEmpty && simulator.policy == nil, "a policy records its decisions as choices")
+    simulator.forced = choices
+  }
 
   /// Takes the branches that the choices name.
   mutating func follow(_ choices: ForcedChoices) {

@@ -60,6 +60,6 @@ extension RunSpecification {
   /// Equal for two runs with the same faults, load, choices and seed.
   var key: Key {
     let draws = [choices.text, load ?? ""] + choices.responseTimes.map(\.text)
-    return [faults.texts, same, starts, draws, seed.map { ["\($0)"] }]
+    return [faults.texts, same, starts, draws, seed.map { ["\($0)"] }, scenario.map { [$0] }, isPair.map { ["\($0)"] }]
   }
 }

@@ -7,7 +7,7 @@ import Simulation
 /// Guides the search for edits after an overloaded run: an edit succeeds if it ends the overload.
 ///
 /// Other anomalies mostly follow from the overload, and their remedies, such as a retry, would make it worse.
-final class LoadGoal: Goal {
+final class LoadGoal: SerialGoal {
   struct Result: Trial {
     let draft: Draft
     let measures: LoadReport

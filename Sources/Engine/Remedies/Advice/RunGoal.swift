@@ -12,7 +12,7 @@ import Tracing
 /// Guides the search for edits that remove given anomalies (symptoms) from one run without causing new ones.
 ///
 /// An edit can move a race to another order, so in a design with rows a symptom is fixed only if no order shows it.
-final class RunGoal: Goal {
+final class RunGoal: SerialGoal {
   /// The remaining budget, in simulator actions, for all further trial runs.
   private var budget: Int { didSet { spent += oldValue - budget } }
   /// The same for the fault searches that verify a successful trial.

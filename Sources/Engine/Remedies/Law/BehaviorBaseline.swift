@@ -35,7 +35,7 @@ final class BehaviorBaseline {
   private let cache: Cache
   /// The drafts whose runs `actions` has. For lookup only.
   private var counted: Set<YamlText.Key> = []
-  /// The simulator's actions for its answers so far, whichever baseline has made the runs.
+  /// The actions of the edited designs that it was asked about, whichever baseline has run them.
   private(set) var actions = 0
 
   /// Of a longer run of the original, only the beginning is compared.
@@ -54,7 +54,6 @@ final class BehaviorBaseline {
   func changes(in draft: Draft) -> [BehaviorChange] {
     guard draft.graph != graph else { return [] }
     guard let probes = cache.probes.value(for: seed, compute: allProbes) else { return [.notCompared] }
-    if counted.isEmpty { actions += probes.reduce(0) { $0 + $1.original.actions } }
     let comparison = cache.comparisons.value(for: draft.key) { compare(draft, on: probes) }
     if counted.insert(draft.key).inserted { actions += comparison.actions }
     return comparison.changes

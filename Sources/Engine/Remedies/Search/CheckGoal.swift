@@ -134,10 +134,6 @@ final class CheckGoal: Goal {
     return scope == .rules ? cures : quickly(cures.map(\.draft))
   }
 
-  func trial(of draft: Draft, noWorseThan trial: CheckTrial) -> CheckTrial? {
-    firstTrial(of: [{ draft }], noWorseThan: trial) { _ in true }?.trial
-  }
-
   func firstTrial(of drafts: [@Sendable () -> Draft], noWorseThan trial: CheckTrial, accepts: (CheckTrial) -> Bool)
     -> (position: Int, trial: CheckTrial)?
   {
@@ -246,8 +242,8 @@ final class CheckGoal: Goal {
     if result.isTooLong { abandoned.insert(draft.key) } else { reports[draft.key] = result.report }
   }
 
-  /// Most drafts of a pruning end here, without their scenarios. For the others it completes the quick check, and keeps
-  /// the report.
+  /// True if the screening's search shows a failure or harm that is not known. Most drafts of a pruning end here,
+  /// without their scenarios. For the others it completes the quick check, and keeps the report.
   private func hasNewFailure(_ screening: Screening, besides known: Set<Defect.Identity>) -> Bool {
     let draft = screening.draft
     guard reports[draft.key] == nil, let searched = screening.searched else { return false }
@@ -284,18 +280,20 @@ final class CheckGoal: Goal {
     guard hasLongCheck, !isStopped else { return wholly(draft).map { ($0, true) } }
     let whole = options(for: draft)
     var searching = whole
-    searching.studiesOutages = false
     searching.optionalRuns = Self.runsBeforeEarlyStop
-    var part = Lab.part(
-      of: draft.loaded, searching, .everything, regressions: request.savedRuns, crew: crew,
-      earlyStop: criteria.isFocused ? nil : EarlyStop(), progress: progress)
+    let study = PendingStudy(of: draft.loaded, whole, progress: progress)
+    let earlyStop = criteria.isFocused ? nil : EarlyStop()
+    var part = crew.beginning(study) { [searching, saved = request.savedRuns, crew, progress] in
+      Lab.partWithoutStudy(
+        of: draft.loaded, searching, regressions: saved, crew: crew, earlyStop: earlyStop, progress: progress)
+    }
     let report = Lab.join([part], of: draft.loaded, searching)
     let defects = trial(draft, report, isWhole: false).defects.filter { $0.source != .bound }
     guard defects.isEmpty else {
       guard commit(runs: report.runs, drafts: 1) else { return nil }
       return (CheckTrial(draft: draft, report: report, defects: defects), false)
     }
-    part.studyOutages(of: draft.loaded, whole, crew: crew, progress: progress)
+    part.add(study, of: draft.loaded, whole, crew: crew)
     return finish(Lab.join([part], of: draft.loaded, whole), of: draft).map { ($0, true) }
   }
 

@@ -22,14 +22,19 @@ protocol Goal: AnyObject {
   func proposals(against problem: Result.Problem, in trial: Result) -> [Proposal]
   /// Checks edited designs. May skip designs that cannot fix `problem`, and may stop at one with no problems left.
   func trials(of drafts: some Sequence<Draft>, against problem: Result.Problem, in trial: Result) -> [Result]
-  /// Checks a design with fewer edits than `trial`. Nil if it has a problem that `trial` does not have.
-  func trial(of draft: Draft, noWorseThan trial: Result) -> Result?
-  /// Does that for each design in turn, up to the first that `accepts` takes. A goal with a crew works ahead.
+  /// Checks designs with fewer edits than `trial` in turn, up to the first that has no problem besides those of `trial`
+  /// and that `accepts` takes.
   func firstTrial(of drafts: [@Sendable () -> Draft], noWorseThan trial: Result, accepts: (Result) -> Bool)
     -> (position: Int, trial: Result)?
   /// How the design differs from the unedited one although nothing fails. It costs runs, so the search asks it only of
   /// designs that it would take.
   func behaviorChanges(in trial: Result) -> [BehaviorChange]
+}
+
+/// A goal that checks one design at a time.
+protocol SerialGoal: Goal {
+  /// Checks a design with fewer edits than `trial`. Nil if it has a problem that `trial` does not have.
+  func trial(of draft: Draft, noWorseThan trial: Result) -> Result?
 }
 
 /// The greedy search for edits behind `headway fix`, advice, the lab and the decision card.
@@ -256,7 +261,7 @@ extension Trial {
   }
 }
 
-extension Goal {
+extension SerialGoal {
   func firstTrial(of drafts: [@Sendable () -> Draft], noWorseThan trial: Result, accepts: (Result) -> Bool)
     -> (position: Int, trial: Result)?
   {
@@ -265,7 +270,9 @@ extension Goal {
     }
     return nil
   }
+}
 
+extension Goal {
   /// Tries designs one by one, up to the first that has no problem and keeps the behavior.
   func trials(of drafts: some Sequence<Draft>, by attempt: (Draft) -> Result?) -> [Result] {
     var trials: [Result] = []

@@ -167,7 +167,9 @@ struct RandomSearch: Sendable {
 
   // MARK: Faults
 
-  private func search(_ survey: Survey, faults count: Int, _ weights: [Int], pace: () -> Pace) -> SearchTally {
+  private func search(_ survey: Survey, faults count: Int, _ weights: [Int], pace: @escaping @Sendable () -> Pace)
+    -> SearchTally
+  {
     let world = world(survey.number)
     var tally = usual.blankTally
     let path = ExecutionPath(.init(choices: survey.identity.choices), number: 0, world.setup, pace: pace)
@@ -198,17 +200,26 @@ struct RandomSearch: Sendable {
 
   /// Each run continues from a snapshot taken just before its fault.
   private func trySingle(
-    _ sites: [FaultSite], in world: World, _ survey: Survey, into tally: inout SearchTally, pace: () -> Pace
+    _ sites: [FaultSite], in world: World, _ survey: Survey, into tally: inout SearchTally,
+    pace: @escaping @Sendable () -> Pace
   ) {
     var cursor = Trail(world.start([]), usual.menu)
-    for site in sites.grouped(by: \.offer.fault).map({ $0[0] }).sorted(by: { $0.action < $1.action }) {
+    var waiting = sites.grouped(by: \.offer.fault).map { $0[0] }.sorted { $0.action < $1.action }.makeIterator()
+    // A design without choices has a single world, so its runs need the crew too.
+    crew.pipeline { unread -> (@Sendable () -> Boxed<Execution>?)? in
+      guard tally.isComplete, unread < 4 * crew.jobs, let site = waiting.next() else { return nil }
       cursor.advance(to: site.action, isWalking: false, pace: pace)
-      var trail = cursor
-      guard tally.isComplete, trail.include(site, usual.planner) else { continue }
-      trail.finish(within: 10 * survey.steps + Self.stepsAfterFault, pace: pace)
-      if !trail.run.isComplete, trail.run.judgement.hasViolation { trail.finish(skipsLoops: true, pace: pace) }
-      tally.isComplete = !trail.run.isStopped
-      take(trail.run, in: world, number: survey.number, into: &tally)
+      return { [cursor] in
+        var trail = cursor
+        guard trail.include(site, usual.planner) else { return nil }
+        trail.finish(within: 10 * survey.steps + Self.stepsAfterFault, pace: pace)
+        if !trail.run.isComplete, trail.run.judgement.hasViolation { trail.finish(skipsLoops: true, pace: pace) }
+        return Boxed(wrappedValue: trail.run)
+      }
+    } receive: { result in
+      guard tally.isComplete, let run = result?.wrappedValue else { return }
+      tally.isComplete = !run.isStopped
+      take(run, in: world, number: survey.number, into: &tally)
     }
   }
 

@@ -121,7 +121,7 @@ extension AppState {
   /// Takes the findings of a check that is still running. For an application, the first failure opens at once.
   mutating func list(_ found: [ViolationReport]) -> [Command] {
     problems.show(found)
-    guard opening == .awaitingCheck, graph.takesLongToCheck, found.contains(where: { !$0.isDeclared }) else {
+    guard opening == .awaitingCheck, graph.showsFailuresEarly, found.contains(where: { !$0.isDeclared }) else {
       return []
     }
     return openWorstProblem()

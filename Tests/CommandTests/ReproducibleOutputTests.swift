@@ -1,3 +1,4 @@
+import Foundation
 import LabTesting
 import Testing
 
@@ -18,6 +19,21 @@ import Testing
       let folder = try Folder()
       try folder.write("shop.yaml", Designs.naive)
       return try Program.run(arguments, in: folder.url, environment: environment).output
+    }
+    #expect(!outputs[0].isEmpty && outputs[0] == outputs[1])
+  }
+
+  /// These have advice, outage limits under load, trials of defaults and the pruning of a remedy.
+  @Test(
+    arguments: Sweep.table([
+      ["check", "Tests/Fixtures/patterns/wallet.yaml", "-v"], ["check", "Benchmarks/graphs/rides.yaml", "-v"],
+      ["check", "Benchmarks/graphs/kafka-chain.yaml", "--format", "json"],
+      ["fix", "Graphs/naive-checkout.yaml", "--budget", "100000", "--format", "json"],
+      ["fix", "Graphs/naive-checkout.yaml", "--budget", "500", "--format", "json"],
+    ]))
+  func `the number of jobs changes no byte`(arguments: [String]) throws {
+    let outputs = try ["1", "5"].map {
+      try Program.run(arguments + ["--jobs", $0], in: .init(filePath: Repository.root)).output
     }
     #expect(!outputs[0].isEmpty && outputs[0] == outputs[1])
   }

@@ -56,6 +56,19 @@ struct ServerTests {
     #expect(try editor.end() == 0)
   }
 
+  /// Method: the check of this application takes many seconds, and no rule has the code of an anomaly.
+  @Test func `the first failure of an application is shown while its check goes on`() throws {
+    let text = try #require(TextFile.read(Repository.path("Tests/Fixtures/applications/saleor-as-found.yaml")))
+    try folder.write("saleor.yaml", text)
+    let editor = try Editor(in: folder.url)
+    editor.open("saleor.yaml", text)
+    editor.tell("textDocument/didSave", about: "saleor.yaml")
+    try editor.wait {
+      editor.codes(in: "saleor.yaml").contains(where: ["DUP", "LOST", "PARTIAL", "STATE", "STUCK"].contains)
+    }
+    #expect(editor.progress == ["checking saleor.yaml"] && !editor.codes(in: "saleor.yaml").contains("INCOMPLETE"))
+  }
+
   @Test func `a finding of two designs is shown once, in the shared file and in the code`() throws {
     try folder.write("payments.yaml", Self.keyless)
     let editor = try Editor(in: folder.url)

@@ -44,6 +44,44 @@ import Testing
     #expect(lists.last?.map(\.subject).sorted() == final.sorted())
   }
 
+  @Test func `after an edit, the failures that still show come before the search, and change no report`() throws {
+    let before = try load("naive-checkout")
+    let text = before.text.replacing("{effect: charge}", with: "{effect: charge, key: order_id}")
+    let edited = Lab.load(Array(text.utf8), file: "design.yaml")
+    let plain = Lab.check(edited, CheckOptions())
+    let earlier = try #require(Lab.check(before, CheckOptions()).search).violations
+    let reported = Mutex<(isSearching: Bool, early: [FailureID])>((false, []))
+    var observer = FindingsObserver { found in
+      reported.withLock { if !$0.isSearching { $0.early = found.map(\.failure) } }
+    }
+    observer.earlierFailures = earlier
+    let report = Lab.check(edited, CheckOptions(), onFindings: observer) { progress in
+      if progress.part != .replay { reported.withLock { $0.isSearching = true } }
+      return .goOn
+    }
+    let (early, final) = (reported.withLock { $0.early }, try #require(plain.search).violations)
+    let charge = FailureID(.dup, "charge")
+    #expect(earlier.map(\.failure).contains(charge) && !early.contains(charge))
+    #expect(!early.isEmpty && early.allSatisfy(final.map(\.failure).contains))
+    #expect(report.search?.violations == final)
+  }
+
+  @Test(arguments: [("online-shop/as-found", true), ("naive-checkout", false)])
+  func `an application opens on its first failure while the check goes on`(name: String, isEarly: Bool) throws {
+    let loaded = try load(name)
+    var (_, state) = try open(loaded)
+    state.opening = .awaitingCheck
+    let report = Lab.check(loaded, CheckOptions()) { $0.tried > 300 ? .stop : .goOn }
+    var first = try #require(report.search?.violations.last)
+    first.isDeclared = false
+    #expect(update(&state, .checking(.running("checking"), found: [first])).isEmpty != isEarly)
+    // Unless the user has taken over, the worst problem follows.
+    var touched = state
+    touched.opening = .over
+    #expect(!update(&state, .listed(report)).isEmpty && state.problems.cursor == state.problems.worst)
+    #expect(update(&touched, .listed(report)).isEmpty)
+  }
+
   @Test func `a search that runs out of time says so, and Enter does not accept the risk`() throws {
     let loaded = try load("naive-checkout")
     var (_, state) = try open(loaded)

@@ -87,8 +87,9 @@ class Reader:
             again = {(violation["code"], violation["subject"]) for violation in graph["search"]["violations"]}
             return any((violation["code"], violation["subject"]) in again for violation in reported)
         if arguments[0] == "run":
-            # One code can have several entries, and each must lead to its own run.
-            reported = [violation for violation in reported if violation["faults"] == values("--fault", arguments)]
+            # One code can have several entries, and each must lead to its own run, without the faults that it spares.
+            faults = set(values("--fault", arguments))
+            reported = [violation for violation in reported if faults <= set(violation["faults"])]
         return any(reports.shows(shown, violation) for violation in reported)
 
     def endings(self, code: str, name: str) -> Iterator[set[str]]:
@@ -102,7 +103,9 @@ class Reader:
     def violations(self, code: str) -> Iterator[Json]:
         """Those that an entry with this code can stand for: as an anomaly, or as the proof of a rule's finding."""
         for graph in self.report["graphs"]:
-            proofs = {problem["shownBy"] for problem in graph["problems"] if problem["code"] == code}
+            # An entry can have the code of a rule, and the run of another of its problems.
+            listed = graph["problems"] + graph.get("entries", [])
+            proofs = {problem["shownBy"] for problem in listed if problem["code"] == code}
             for index, violation in enumerate(graph["search"]["violations"] if graph["search"] else []):
                 if index in proofs or violation["code"] == code:
                     yield violation

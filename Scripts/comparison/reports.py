@@ -101,7 +101,9 @@ def witness_options(report: Json, violation: Json) -> list[str]:
     options = ["--seed", str(violation.get("seed", report["seed"])), "--logs", report["logs"]]
     for fault in violation["faults"]:
         options += ["--fault", fault]
-    if violation.get("same") == []:
+    if "load" in violation:
+        options += ["--load", violation["load"]]
+    elif violation.get("same") == []:
         options += ["--load", "1"]
     for field in violation.get("same", []):
         options += ["--same", field]

@@ -47,7 +47,7 @@ package struct OrderedRun: Sendable {
         execution.simulator.cluster[$0].isRunning
       }
     }
-    execution.slowDown()
+    execution.simulator.slowDown()
   }
 
   /// The latest snapshot in which none of the holds would have begun, with them added as if planned from the start.

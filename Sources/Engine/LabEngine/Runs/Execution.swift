@@ -56,8 +56,6 @@ package struct Execution: Sendable {
   var loops: Boxed<LoopSkipper>?
   /// The rounds of an endless redelivery that were counted but not executed.
   package internal(set) var skippedRounds = 0
-  /// Those that `ActionCount` does not have yet.
-  private var hurriedActions = 0
   package var recoveryMode = RecoveryMode.ifItFails
   /// Nil until the run has come to rest.
   var recovery: Boxed<RecoveryState>?
@@ -161,13 +159,7 @@ package struct Execution: Sendable {
     atStep last: Int = .max, after end: SimInstant = .distantFuture, pace: () -> Pace = { .goOn }
   ) {
     while simulator.steps < last, simulator.now <= end, hurry(pace: pace) {}
-    slowDown()
-  }
-
-  /// Ends a series of `hurry`.
-  mutating func slowDown() {
     simulator.slowDown()
-    ActionCount.add(exchange(&hurriedActions, with: 0))
   }
 
   /// Does the next action by `Simulator.hurry`, and returns false if there is none.
@@ -176,7 +168,7 @@ package struct Execution: Sendable {
     while mayGoOn(pace: pace) {
       let limit = limit
       guard let rest = simulator.hurry(until: limit, tellsDetails: judgesWork, keepsCause: keepsCause) else {
-        hurriedActions += 1
+        ActionCount.add(1)
         observeAction(skipsRoutine: true)
         return true
       }

@@ -103,6 +103,8 @@ package final class EffectCatalogue: @unchecked Sendable {
   private(set) var leftToScans: [[NameID]] = []
   /// The answers of `goesWith`, which only some runs need.
   let companions = SharedCache<EffectAndStates, Bool>()
+  /// The same for `RowGuards.expiringRow`.
+  let expiringGuards = SharedCache<StepID, Int?>()
 
   package init(graph design: Graph, same: [NameID]) {
     let graph = design.withoutPlainBlocks

@@ -48,7 +48,9 @@ struct ExpiryCauses {
         .contains { !$0.earlierLives.isEmpty }
     }
     guard !rewritten.isEmpty, let site = duplicate.site else { return nil }
-    let marker = Protections(catalogue.index).guards.expiringRow(guarding: site)
+    let marker = catalogue.expiringGuards.value(for: site) {
+      Protections(catalogue.index).guards.expiringRow(guarding: site)
+    }
     return rewritten.first { $0 == marker }
   }
 

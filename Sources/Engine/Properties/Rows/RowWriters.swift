@@ -44,7 +44,7 @@ struct RowWriters: Sendable {
 
   /// Takes in an access of a row. Returns the branch that the work took, if the step has any.
   mutating func note(_ event: RowEvent, by work: WorkID, _ catalogue: EffectCatalogue) -> Fork? {
-    let step = catalogue.stepFacts[event.step.index]
+    let facts = catalogue.stepFacts[event.step.index]
     guard let access = catalogue.graph[event.step].row, let name = catalogue.graph[event.step].rowName else {
       return nil
     }
@@ -56,18 +56,18 @@ struct RowWriters: Sendable {
     let branch: Branch
     switch event.outcome {
     case .wrote, .staged:
-      if step.changesRow {
+      if facts.changesRow {
         let write = RowWrite(work: work, step: event.step, lineage: own, state: state)
         let entry = Entry(last: write, earlier: known?.rival(of: own))
         entries[key.value] = entry
         digest = digest &+ Self.hash(key, entry) &- Self.hash(key, known)
       }
-      return step.testsRow ? Fork(branch: .accepted(event.step), items: own.items) : nil
+      return facts.testsRow ? Fork(branch: .accepted(event.step), items: own.items) : nil
     case .refused: branch = .refused(event.step)
     case .found, .missing: branch = Branch(at: event.step, option: access.branch(for: state))
     case .locked, .blocked, .stale, .scanned, .unserializable, .deadlocked, .expired: return nil
     }
-    guard step.testsRow else { return nil }
+    guard facts.testsRow else { return nil }
     var fork = Fork(branch: branch, items: own.items)
     let declared = access.declared.map { catalogue.graph.rows[$0] }
     let isInitial = state == declared?.initial ?? .missing

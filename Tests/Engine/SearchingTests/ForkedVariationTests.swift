@@ -20,10 +20,33 @@ struct ForkedVariationTests {
           - {choose: {post: [{effect: parcel}], pickup: [{effect: notice}], mail: [{effect: link}]}}
     """
 
+  /// Its first decision is made when the recovery redrives a dead letter.
+  private static let parking = """
+    nodes:
+      web: {kind: client, do: [{send: orders}]}
+      shop:
+        trigger: orders
+        do:
+          - {call: bank, retry: 0}
+          - {choose: {card: [{write: card}], cash: [{write: cash}]}}
+          - {choose: {post: [{effect: parcel}], pickup: [{effect: notice}], mail: [{effect: link}]}}
+      bank: {kind: external}
+    channels:
+      orders: {kind: queue, max_deliveries: 1, dlq: true, redrive: shop}
+    """
+
   @Test(arguments: [0, 1, 2])
   func `a fork ends as the whole run does`(kept: Int) throws {
-    let deployment = Deployment(try #require(Lab.load(Array(Self.design.utf8), file: "g.yaml").graph), logs: .ideal)
-    let faults = Lab.read(faults: ["{crash: shop, after: work}"], in: deployment.graph, as: "faults").0
+    try compareForks(in: Self.design, under: "{crash: shop, after: work}", keeping: kept)
+  }
+
+  @Test func `so does a fork within the recovery`() throws {
+    try compareForks(in: Self.parking, under: "{down: bank, at: 0s, for: 1h}", keeping: 0)
+  }
+
+  private func compareForks(in design: String, under fault: String, keeping kept: Int) throws {
+    let deployment = Deployment(try #require(Lab.load(Array(design.utf8), file: "g.yaml").graph), logs: .ideal)
+    let faults = Lab.read(faults: [fault], in: deployment.graph, as: "faults").0
     try #require(faults.count == 1)
     let setup = RunSetup(deployment, load: deployment.graph.usualLoad, seed: 1, thinsRepeats: true)
     var branches = BranchVariations(from: .init(holds: faults), keeping: kept)

@@ -60,12 +60,12 @@ package struct Execution: Sendable {
   /// Nil until the run has come to rest.
   var recovery: Boxed<RecoveryState>?
 
-  /// - Parameter blank: one of this deployment that fits the load, to save building its parts again.
+  /// - Parameter blank: one of this deployment, to save building its parts again. It is ignored unless it fits the load.
   package init(
     _ deployment: Deployment, load: Load, faults: [Fault], choices: ForcedChoices = .none, seed: UInt64,
     blank: Blank? = nil
   ) {
-    precondition(blank?.fits(load) != false, "the judge and the machines depend on the load")
+    let blank = blank?.fits(load) == true ? blank : nil
     let deployment = (blank?.deployment ?? deployment.sharing(load.same, isMeasured: load.isMeasured))
       .answering(after: choices.responseTimes(in: deployment.graph))
     self.deployment = deployment

@@ -78,8 +78,7 @@ package struct ObservedRun: Sendable {
         let load = single.starting(at: starts) ?? single
         let plan = RunPlan(name: "calm", load: load, faults: [], choices: path.choices, outcome: nil)
         let run = ObservedRun(
-          plan, in: deployment, blank: blank.fits(load) ? blank : nil, seed: seed, mostSteps: left, branches: &branches,
-          pace: pace)
+          plan, in: deployment, blank: blank, seed: seed, mostSteps: left, branches: &branches, pace: pace)
         guard let rest = run.execution.rest, rest != .limit else { return nil }
         left -= run.steps
         runs.append(run)

@@ -262,7 +262,7 @@ let tests: [Module] = [
   test("Terminal/GraphDrawingTests", "LabTesting GraphDrawing GraphFile", data: "Goldens"),
   test("Terminal/LessonsTests", "LabTesting Lessons"),
   test("Terminal/LabUITests", "LabTesting LabUI SpanChecking", data: "Goldens"),
-  test("CommandTests", "LabTesting Results headway"),
+  test("CommandTests", "Checking CouplingRuns LabEngine LabTesting Primitives Remedies Reporting Results headway"),
 ]
 
 var protocols: String { "BookKeeperLog KafkaLog MultiPaxosLog ObjectLog RaftLog SequencedLog VirtualLog" }

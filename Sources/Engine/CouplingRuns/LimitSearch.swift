@@ -49,6 +49,7 @@ struct LimitSearch: Sendable {
   /// With all runs so far.
   @Boxed private(set) var traffic: OutageTraffic
   @Boxed private var experiments: Experiments
+  /// For all trials with one request. Each gets the full bound of `experiments`, so that its result can be cached.
   private var stepsLeft: Int
   /// Set in a rehearsal, with the position of its place.
   private var rehearsal: (lookahead: Lookahead, place: Int)?
@@ -273,7 +274,8 @@ extension SimDuration {
   /// The lengths that the first three levels of a bisection may try, level by level.
   fileprivate static func bisections(from low: SimDuration, to high: SimDuration) -> [SimDuration] {
     var (ranges, lengths) = ([(low: low, high: high)], [SimDuration]())
-    while lengths.count < 7, !ranges.isEmpty {
+    let threeLevels = 1 + 2 + 4
+    while lengths.count < threeLevels, !ranges.isEmpty {
       let range = ranges.removeFirst()
       guard let middle = between(range.low, range.high) else { continue }
       lengths.append(middle)

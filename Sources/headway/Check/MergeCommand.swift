@@ -61,18 +61,17 @@ struct MergeCommand: ParsableCommand {
       var graph = joined
       if let loaded {
         parts.order.baseline?.markKnown(in: &graph)
-        let limit = WorkLimit(nil)
+        let (limit, crew) = (WorkLimit(nil), Workers.all)
         graph.tryDefaultsAfterPass(
-          of: loaded, options, known: parts.order.baseline, crew: Workers.all,
-          pace: limit.paceOfHelp)
+          of: loaded, options, known: parts.order.baseline, crew: crew, pace: limit.paceOfHelp)
         if limit.hasCutHelp { report.isComplete = false }
         graph.addTraces(for: delivery.form, of: loaded, options.run, pace: WorkLimit(nil).paceOfHelp)
         let hasFailed = graph.verdict(failOn: parts.order.failOn) == .fail
         if delivery.form.printsLimits(ofFailure: hasFailed) {
-          graph.measureLimits(of: loaded, options.run, crew: Workers.all, pace: WorkLimit(nil).paceOfHelp)
+          graph.measureLimits(of: loaded, options.run, crew: crew, pace: WorkLimit(nil).paceOfHelp)
         }
         graph.addHelp(
-          for: delivery.form, of: loaded, options, failOn: parts.order.failOn, crew: Workers.all,
+          for: delivery.form, of: loaded, options, failOn: parts.order.failOn, crew: crew,
           pace: WorkLimit(nil).paceOfHelp)
         saving.save(
           failuresIn: &graph, of: loaded, parts.order.options.run, WorkLimit(nil), ProgressLine(isSilent: true))

@@ -24,7 +24,7 @@ extension CompareCommand {
     var incomplete: DecisionCard?
     let card: DecisionCard
     do {
-      card = try DecisionCard(for: connection, of: draft, request, crew: Workers(jobs: Workers.processors)) { kind in
+      card = try DecisionCard(for: connection, of: draft, request, crew: Workers.all) { kind in
         line.update("trying \(kind.noun)")
         return limit.allowsMore() ? .goOn : .stop
       } onProgress: {

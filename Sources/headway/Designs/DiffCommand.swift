@@ -60,9 +60,10 @@ struct DiffCommand: ParsableCommand {
     // Runs can show a difference that no rated edit names.
     let isSame = report.changes.isEmpty && before.graph == after.graph
     let studies = designs.indices.map { isSame ? nil : Self.study(designs[$0], limits[$0], line) }
-    let outages = Workers(jobs: 2).map(2) { studies[$0]?.finish(crew: Workers.all).limits }
-    let checks = Workers(jobs: 2).map(2) { [depth = depth.chosen ?? .full] in
-      isSame ? nil : Self.check(designs[$0], after: studies[$0], depth, limits[$0], line)
+    let crew = Workers(jobs: max(2, Workers.processors))
+    let outages = crew.map(2) { studies[$0]?.finish(crew: crew).limits }
+    let checks = crew.map(2) { [depth = depth.chosen ?? .full] in
+      isSame ? nil : Self.check(designs[$0], after: studies[$0], depth, crew: crew, limits[$0], line)
     }
     line.erase()
     if let old = checks[0], let new = checks[1] {
@@ -88,7 +89,8 @@ struct DiffCommand: ParsableCommand {
   }
 
   private static func check(
-    _ loaded: LoadedGraph, after study: PendingStudy?, _ depth: SearchDepth, _ limit: WorkLimit, _ line: ProgressLine
+    _ loaded: LoadedGraph, after study: PendingStudy?, _ depth: SearchDepth, crew: Workers, _ limit: WorkLimit,
+    _ line: ProgressLine
   ) -> GraphReport {
     var options = CheckOptions()
     options.isTraced = false
@@ -96,11 +98,11 @@ struct DiffCommand: ParsableCommand {
     options.notesWays = true
     options.isFinal = true
     let file = Notes.oneLine(loaded.file)
-    var part = Lab.partWithoutStudy(of: loaded, options, crew: Workers.all) { progress in
+    var part = Lab.partWithoutStudy(of: loaded, options, crew: crew) { progress in
       line.update("checking \(file): \(progress.words)")
       return limit.pace(at: progress)
     }
-    part.add(study, of: loaded, options, crew: Workers.all)
+    part.add(study, of: loaded, options, crew: crew)
     return Lab.join([part], of: loaded, options)
   }
 

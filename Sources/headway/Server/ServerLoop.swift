@@ -150,13 +150,10 @@ final class ServerLoop {
   private func lookAfterCheck() {
     if let check = runningCheck {
       let result = jobs.takeResult(of: .check)
-      let latest = result ?? jobs[.check]?.job.takePartialResult()
-      if case .found(let report)? = latest {
-        workspace.show(check: report, of: check.design, isRunning: true)
-        hasNews = true
+      guard case .checked(let report, let isSearching)? = result ?? jobs[.check]?.job.takePartialResult() else {
+        return
       }
-      guard case .checked(let report)? = latest else { return }
-      workspace.show(check: report, of: check.design, isRunning: false)
+      workspace.show(check: report, of: check.design, isRunning: isSearching)
       hasNews = true
       guard result != nil else { return }
       end(check, report.verdictWord.rawValue)

@@ -28,10 +28,8 @@ enum ServerTask: JobTask {
 
 /// What a job of the server returns or publishes.
 indirect enum ServerResult: Sendable {
-  /// The failures that a search has found so far, and the findings of the rules.
-  case found(GraphReport)
-  /// As a partial result, it lacks advice and the remedy.
-  case checked(GraphReport)
+  /// As a partial result, it lacks advice and the remedy. During the search it has only the failures so far.
+  case checked(GraphReport, isSearching: Bool = false)
   case actions([CodeAction])
 }
 
@@ -41,22 +39,23 @@ extension ProjectDesign {
   /// - Parameter earlier: the failures of the design before an edit. They are repeated first.
   func check(at path: String, after earlier: [ViolationReport], _ work: Job<ServerResult>) -> GraphReport {
     let pace: @Sendable () -> Pace = { work.pace() }
+    let crew = Workers.all
     let options = LabDesign(loaded: loaded, options: RunOptions(), path: path).checkOptions(faults: 1)
     var report = Lab.check(
-      loaded, options, regressions: Regressions.runs(beside: .file(path: path)), crew: Workers.all,
+      loaded, options, regressions: Regressions.runs(beside: .file(path: path)), crew: crew,
       onFindings: loaded.graph?.showsFailuresEarly == true ? observer(options.run, after: earlier, work) : nil,
       earlyStop: DepthOption.ofProject == nil ? EarlyStop() : nil
     ) { _ in pace() }
     guard pace() == .goOn else { return report }
-    report.tryDefaultsAfterPass(of: loaded, options, known: nil, crew: Workers.all, pace: pace)
+    report.tryDefaultsAfterPass(of: loaded, options, known: nil, crew: crew, pace: pace)
     addStories(to: &report, options.run, pace: pace)
     work.publish(.checked(adding(drift, to: report)))
     if report.verdict(failOn: .error) == .fail {
       let form = Delivery.Form(format: .sarif)
-      report.addHelp(for: form, of: loaded, options, failOn: .error, crew: Workers.all, pace: pace)
+      report.addHelp(for: form, of: loaded, options, failOn: .error, crew: crew, pace: pace)
     }
     var drift = drift
-    drift.findDependences(in: loaded, options.run, crew: Workers.all, pace: pace)
+    drift.findDependences(in: loaded, options.run, crew: crew, pace: pace)
     return adding(drift, to: report)
   }
 
@@ -73,7 +72,7 @@ extension ProjectDesign {
       var report = before
       report.search = SearchReport(faults: 1, runs: 0, states: 0, isComplete: false, violations: failing)
       addStories(to: &report, options) { work.pace() }
-      work.publish(.found(adding(drift, to: report)))
+      work.publish(.checked(adding(drift, to: report), isSearching: true))
     }
     observer.beforeSearch = { report in latest.withLock { $0.report = report } }
     observer.earlierFailures = earlier

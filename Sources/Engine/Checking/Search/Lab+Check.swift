@@ -118,7 +118,7 @@ extension Lab {
     progress: @escaping @Sendable (Results.Progress) -> Pace = { _ in .goOn }
   ) -> GraphPart {
     let study = share.hasRest ? PendingStudy(of: loaded, options, progress: progress) : nil
-    var part = crew.beginning(study) {
+    var part = crew.beginning(study, progress: progress) { progress in
       partWithoutStudy(
         of: loaded, options, share, regressions: regressions, crew: crew, onFindings: onFindings, earlyStop: earlyStop,
         progress: progress)

@@ -3,6 +3,7 @@ package import LabEngine
 package import Primitives
 import ProgressGraph
 package import Results
+package import Searching
 import Synchronization
 
 /// The `OutageStudy` of one check, which can begin beside its search and is made at most once.
@@ -17,7 +18,7 @@ package final class PendingStudy: Sendable {
   private let start = Mutex<OutageStudy.Start?>(nil)
   private let finished = Mutex<OutageStudy?>(nil)
 
-  /// Nil if such a check has none.
+  /// Nil if a check with these options runs no outages.
   package init?(
     of loaded: LoadedGraph, _ options: CheckOptions, progress: @escaping @Sendable (Results.Progress) -> Pace
   ) {
@@ -31,13 +32,18 @@ package final class PendingStudy: Sendable {
   /// True if `progress` has cut it short.
   var isStopped: Bool { hasStopped.load(ordering: .relaxed) }
 
-  /// - Parameter search: the one that it follows, whose size its progress reports repeat.
+  /// - Parameter search: the size of the finished search, which counts against the same budget.
   package func finish(after search: Results.Progress? = nil, crew: any Crew) -> OutageStudy {
-    if let search { status.withLock { $0 = search } }
-    // The runs that were made ahead knew nothing of the search, which counts against the same budget.
-    _ = pace()
     if let known = finished.withLock({ $0 }) { return known }
-    let study = OutageStudy(from: start.withLock { $0.take() } ?? newStart(), crew: crew)
+    status.withLock { status in
+      status = search ?? status
+      status.isMeasuringLimits = true
+    }
+    // The early runs count only if they are complete, and a single thread would have been allowed to make them now.
+    let wereCut = hasStopped.exchange(false, ordering: .relaxed)
+    let early = start.withLock { $0.take() }
+    let isUsable = pace() == .goOn && !wereCut
+    let study = OutageStudy(from: (isUsable ? early : nil) ?? newStart(), crew: crew)
     finished.withLock { $0 = study }
     return study
   }
@@ -51,21 +57,36 @@ package final class PendingStudy: Sendable {
   private func newStart() -> OutageStudy.Start { OutageStudy.Start(of: graph, options) { [unowned self] in pace() } }
 
   private func pace() -> Pace {
-    var status = status.withLock { $0 }
-    status.isMeasuringLimits = true
-    if !isStopped, progress(status) == .stop { hasStopped.store(true, ordering: .relaxed) }
+    if !isStopped, progress(status.withLock { $0 }) == .stop { stop() }
     return isStopped ? .stop : .goOn
+  }
+
+  fileprivate func stop() { hasStopped.store(true, ordering: .relaxed) }
+
+  /// Passes on a report of the search. The early runs repeat it, so that a progress line shows the search alone.
+  fileprivate func report(_ search: Results.Progress) -> Pace {
+    status.withLock { $0 = search }
+    return progress(search)
   }
 }
 
 extension Crew {
   /// Does the search, and begins the study meanwhile if there is a thread for that.
-  package func beginning(_ study: PendingStudy?, beside search: @escaping @Sendable () -> GraphPart) -> GraphPart {
-    guard let study, jobs > 1 else { return search() }
+  ///
+  /// - Parameter search: is given a replacement for `progress`.
+  package func beginning(
+    _ study: PendingStudy?, progress: @escaping ProgressHandler,
+    beside search: @escaping @Sendable (@escaping ProgressHandler) -> GraphPart
+  ) -> GraphPart {
+    guard let study, jobs > 1 else { return search(progress) }
     let parts = map(2) { job -> GraphPart? in
-      guard job == 1 else { return search() }
-      study.begin()
-      return nil
+      guard job == 0 else {
+        study.begin()
+        return nil
+      }
+      let part = search(study.report)
+      if part.search?.needsStudy != true { study.stop() }
+      return part
     }
     return parts.compactMap(\.self)[0]
   }

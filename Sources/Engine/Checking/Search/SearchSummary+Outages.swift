@@ -7,6 +7,9 @@ import Results
 import Searching
 
 extension SearchSlice {
+  /// False if the search has ended early.
+  var needsStudy: Bool { isComplete && (rounds.stop ?? .depth) == .depth }
+
   mutating func noteStopAfterRounds() {
     isComplete = false
     rounds.leave(.longFaults, because: .limit)
@@ -17,9 +20,7 @@ extension SearchSlice {
 extension GraphPart {
   /// Completes a `Lab.partWithoutStudy`, unless its search has ended early.
   package mutating func add(_ pending: PendingStudy?, of loaded: LoadedGraph, _ options: CheckOptions, crew: any Crew) {
-    guard let pending, let graph = loaded.graph, var slice = search, slice.isComplete,
-      (slice.rounds.stop ?? .depth) == .depth
-    else { return }
+    guard let pending, let graph = loaded.graph, var slice = search, slice.needsStudy else { return }
     let searched = Progress(
       part: .search, runs: slice.runs, total: slice.runs, states: slice.states.values.count, tried: slice.runs)
     let study = pending.finish(after: searched, crew: crew)

@@ -30,8 +30,8 @@ public struct AdviceBudget: Sendable {
   /// What the next of so many problems may use: about half of what is left, since the first ones matter most and most
   /// need far less, and for the last about all of it.
   ///
-  /// It is rounded to the whole budget or a repeated half of it, by at most a half upwards. So a rehearsal from an
-  /// older budget usually gets the same.
+  /// It is the whole budget divided by a power of two, and at most 1.5 times that part. So a rehearsal from an older
+  /// budget usually gets the same.
   func share(among count: Int) -> Int {
     let most = max(0, count > 1 ? left / 4 * 3 : left / 2 * 3)
     var share = whole

@@ -283,7 +283,7 @@ final class CheckGoal: Goal {
     searching.optionalRuns = Self.runsBeforeEarlyStop
     let study = PendingStudy(of: draft.loaded, whole, progress: progress)
     let earlyStop = criteria.isFocused ? nil : EarlyStop()
-    var part = crew.beginning(study) { [searching, saved = request.savedRuns, crew, progress] in
+    var part = crew.beginning(study, progress: progress) { [searching, saved = request.savedRuns, crew] progress in
       Lab.partWithoutStudy(
         of: draft.loaded, searching, regressions: saved, crew: crew, earlyStop: earlyStop, progress: progress)
     }

@@ -54,6 +54,8 @@ public indirect enum AppEvent: Sendable {
   case fixChecked(GraphReport)
   /// The state of the background check, and its findings if they changed.
   case checking(ProblemList.Status, found: [ViolationReport]?)
+  /// The background check will take long, and has listed a failure.
+  case failedEarly
   /// The background check has finished.
   case listed(GraphReport)
   /// The result of a check that the user asked for.

@@ -63,7 +63,8 @@ extension AppState {
     case .fixChecked(let report): fixTally = ProblemTally(report, faults: 1)
     case .checking(let status, let found):
       problems.status = status
-      if let found { return list(found) }
+      if let found { problems.show(found) }
+    case .failedEarly: if opening == .awaitingCheck { return openWorstProblem() }
     case .listed(let report): return list(report)
     case .checked(let report): show(report)
     case .measured(let study): show(study)

@@ -36,13 +36,15 @@ struct LabDesign: Sendable {
   func check(faults: Int, after earlier: [ViolationReport] = [], _ work: LabJob) -> GraphReport {
     var checking = checkOptions(faults: faults)
     checking.firstSites = Set(earlier.flatMap(\.faults).compactMap(\.site))
-    var observer = FindingsObserver { work.publish(.found($0)) }
+    let early = EarlyFailures(of: loaded.graph) { work.publish(.found($0, isDue: $1)) }
+    var observer = FindingsObserver(early.receive)
     observer.earlierFailures = earlier
     var report = Lab.check(
       loaded, checking, regressions: savedRuns, crew: Workers.all, onFindings: observer,
       earlyStop: DepthOption.ofProject == nil ? EarlyStop() : nil
     ) { status in
-      work.pace("checking: \(status.words)")
+      early.note(status)
+      return work.pace("checking: \(status.words)")
     }
     report.addBlames(of: loaded, options, includesDeclared: true) { work.pace("checking: the cause of each failure") }
     if !report.provenProblems.contains(where: { $0.severity == .error }) {

@@ -56,12 +56,15 @@ extension LabLoop {
       finishCheck(report, faults: faults)
       return lookAfterLesson()
     }
-    // While pairs of faults are tried, the complete list of the single faults stays.
-    let found: [ViolationReport]? =
-      if checked == nil, case .found(let violations)? = job.takePartialResult() { violations } else { nil }
-    if let found { lastFailures = found }
     let status = ProblemList.Status.running(job.words)
-    if found != nil || status != state.problems.status { handle(.checking(status, found: found)) }
+    // While pairs of faults are tried, the complete list of the single faults stays.
+    if checked == nil, case .found(let found, let isDue)? = job.takePartialResult() {
+      lastFailures = found
+      handle(.checking(status, found: found))
+      if isDue, found.contains(where: { !$0.isDeclared }) { handle(.failedEarly) }
+    } else if status != state.problems.status {
+      handle(.checking(status, found: nil))
+    }
   }
 
   private func finishCheck(_ report: GraphReport, faults: Int) {

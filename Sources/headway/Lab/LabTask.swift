@@ -47,7 +47,7 @@ indirect enum LabResult: Sendable {
   case session(LabSession, then: AppEvent?)
   case event(AppEvent)
   /// The findings of a check that is still running.
-  case found([ViolationReport])
+  case found([ViolationReport], isDue: Bool)
   case checked(GraphReport, faults: Int)
   case studied(LoadStudy)
   case remedied(FixPlan)

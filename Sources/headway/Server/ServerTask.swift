@@ -41,11 +41,14 @@ extension ProjectDesign {
     let pace: @Sendable () -> Pace = { work.pace() }
     let crew = Workers.all
     let options = LabDesign(loaded: loaded, options: RunOptions(), path: path).checkOptions(faults: 1)
+    let (observer, early) = observer(options.run, after: earlier, work)
     var report = Lab.check(
-      loaded, options, regressions: Regressions.runs(beside: .file(path: path)), crew: crew,
-      onFindings: loaded.graph?.showsFailuresEarly == true ? observer(options.run, after: earlier, work) : nil,
+      loaded, options, regressions: Regressions.runs(beside: .file(path: path)), crew: crew, onFindings: observer,
       earlyStop: DepthOption.ofProject == nil ? EarlyStop() : nil
-    ) { _ in pace() }
+    ) { status in
+      early.note(status)
+      return pace()
+    }
     guard pace() == .goOn else { return report }
     report.tryDefaultsAfterPass(of: loaded, options, known: nil, crew: crew, pace: pace)
     addStories(to: &report, options.run, pace: pace)
@@ -59,24 +62,25 @@ extension ProjectDesign {
     return adding(drift, to: report)
   }
 
-  /// Publishes the first failures at once, and again whenever their number has doubled, since stories cost runs too.
+  /// Publishes the first failures when due, and again whenever their number has doubled, since stories cost runs too.
   private func observer(_ options: RunOptions, after earlier: [ViolationReport], _ work: Job<ServerResult>)
-    -> FindingsObserver
+    -> (FindingsObserver, EarlyFailures)
   {
     let latest = Mutex((report: Lab.report(on: loaded), published: 0))
-    var observer = FindingsObserver { found in
+    let early = EarlyFailures(of: loaded.graph) { found, isDue in
       let failing = found.filter { !$0.isDeclared }
       let (before, published) = latest.withLock { $0 }
-      guard failing.count >= max(1, 2 * published) else { return }
+      guard isDue, failing.count >= max(1, 2 * published) else { return }
       latest.withLock { $0.published = failing.count }
       var report = before
       report.search = SearchReport(faults: 1, runs: 0, states: 0, isComplete: false, violations: failing)
       addStories(to: &report, options) { work.pace() }
       work.publish(.checked(adding(drift, to: report), isSearching: true))
     }
+    var observer = FindingsObserver(early.receive)
     observer.beforeSearch = { report in latest.withLock { $0.report = report } }
     observer.earlierFailures = earlier
-    return observer
+    return (observer, early)
   }
 
   private func addStories(to report: inout GraphReport, _ options: RunOptions, pace: @escaping () -> Pace) {

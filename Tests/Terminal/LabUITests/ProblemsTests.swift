@@ -66,15 +66,15 @@ import Testing
     #expect(report.search?.violations == final)
   }
 
-  @Test(arguments: [("online-shop/as-found", true), ("naive-checkout", false)])
-  func `an application opens on its first failure while the check goes on`(name: String, isEarly: Bool) throws {
-    let loaded = try load(name)
+  @Test func `an application opens on its first failure while the check goes on`() throws {
+    let loaded = try load("online-shop/as-found")
     var (_, state) = try open(loaded)
     state.opening = .awaitingCheck
     let report = Lab.check(loaded, CheckOptions()) { $0.tried > 300 ? .stop : .goOn }
     var first = try #require(report.search?.violations.last)
     first.isDeclared = false
-    #expect(update(&state, .checking(.running("checking"), found: [first])).isEmpty != isEarly)
+    #expect(update(&state, .checking(.running("checking"), found: [first])).isEmpty)
+    #expect(!update(&state, .failedEarly).isEmpty && update(&state, .failedEarly).isEmpty)
     // Unless the user has taken over, the worst problem follows.
     var touched = state
     touched.opening = .over

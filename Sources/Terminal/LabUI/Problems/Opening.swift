@@ -1,4 +1,3 @@
-import Checking
 import LabEngine
 import Primitives
 import ProgressGraph
@@ -118,15 +117,6 @@ extension AppState {
     refreshDrawing()
   }
 
-  /// Takes the findings of a check that is still running. For an application, the first failure opens at once.
-  mutating func list(_ found: [ViolationReport]) -> [Command] {
-    problems.show(found)
-    guard opening == .awaitingCheck, graph.showsFailuresEarly, found.contains(where: { !$0.isDeclared }) else {
-      return []
-    }
-    return openWorstProblem()
-  }
-
   mutating func list(_ report: GraphReport) -> [Command] {
     let hasOpenedEarly = opening == .onProblem && problems.status != .finished
     problems.show(report)
@@ -136,7 +126,7 @@ extension AppState {
     return opening == .awaitingCheck || hasOpenedEarly ? openWorstProblem() : []
   }
 
-  private mutating func openWorstProblem() -> [Command] {
+  mutating func openWorstProblem() -> [Command] {
     guard let worst = problems.worst else { return [] }
     opening = .onProblem
     focus(on: .story)

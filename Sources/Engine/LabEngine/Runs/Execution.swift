@@ -60,7 +60,7 @@ package struct Execution: Sendable {
   /// Nil until the run has come to rest.
   var recovery: Boxed<RecoveryState>?
 
-  /// - Parameter blank: one of this deployment, to save building its parts again. It is ignored unless it fits the load.
+  /// - Parameter blank: one of this deployment, to save building its parts again. Ignored unless it fits the load.
   package init(
     _ deployment: Deployment, load: Load, faults: [Fault], choices: ForcedChoices = .none, seed: UInt64,
     blank: Blank? = nil

@@ -87,9 +87,8 @@ class Reader:
             again = {(violation["code"], violation["subject"]) for violation in graph["search"]["violations"]}
             return any((violation["code"], violation["subject"]) in again for violation in reported)
         if arguments[0] == "run":
-            # One code can have several entries, and each must lead to its own run, without the faults that it spares.
-            faults = set(values("--fault", arguments))
-            reported = [violation for violation in reported if faults <= set(violation["faults"])]
+            # One code can have several entries, and each must lead to its own run.
+            reported = [violation for violation in reported if violation["faults"] == values("--fault", arguments)]
         return any(reports.shows(shown, violation) for violation in reported)
 
     def endings(self, code: str, name: str) -> Iterator[set[str]]:

@@ -21,7 +21,7 @@ extension GraphReport {
   ) {
     guard let graph = loaded.graph, !loaded.isImported, let violations = search?.violations else { return }
     let sites = BlameSites(graph, in: loaded)
-    let deployment = Deployment(graph, logs: options.logs.deployed)
+    let repeated = RepeatedRuns(on: Deployment(graph, logs: options.logs.deployed))
     let unknown = violations.indices.filter { !violations[$0].isKnown }
       .sorted { violations[$0].faults.count < violations[$1].faults.count }
     // A blame can depend on those before it, so the declared ones come last.
@@ -31,7 +31,7 @@ extension GraphReport {
     var windows = CrashWindows()
     for position in open + declared {
       let violation = violations[position]
-      guard let run = ShrunkFailure(violation, of: graph, deployment, options, pace: pace) else {
+      guard let run = ShrunkFailure(violation, of: graph, repeated, options, pace: pace) else {
         guard pace() == .goOn else { return }
         search?.violations[position].blame = Blame(unrepeatable: violation)
         continue
@@ -39,7 +39,7 @@ extension GraphReport {
       let rule = BlameRule(run: run, sites: sites, paths: paths)
       var blame = rule.blame
       paths += rule.path(blamed: blame).map { [$0] } ?? []
-      blame.describe(run, in: deployment.graph)
+      blame.describe(run, in: repeated.deployment.graph)
       blame.numberedLabels = sites.numberedLabels
       if shortensCommands { blame.run.choices = run.fewestChoices() }
       // A replay that was stopped looks like one that has failed.

@@ -18,7 +18,7 @@ final class ShrunkFailure {
   private(set) var trace: [TraceEvent] = []
   /// The design as its file has it, which is what an edit starts from.
   private let design: Graph
-  private let deployment: Deployment
+  private let runs: RepeatedRuns
   private let options: RunOptions
   private let pace: () -> Pace
 
@@ -27,19 +27,18 @@ final class ShrunkFailure {
 
   /// Nil if its faults and seed do not lead to it again, or `pace` has stopped it.
   init?(
-    _ violation: ViolationReport, of design: Graph, _ deployment: Deployment, _ options: RunOptions,
+    _ violation: ViolationReport, of design: Graph, _ runs: RepeatedRuns, _ options: RunOptions,
     pace: @escaping () -> Pace
   ) {
     let options = RunOptions(seed: violation.seed ?? options.seed, logs: options.logs)
     guard violation.path == nil, let plan = Lab.plan(repeating: violation, in: design),
-      let finding = Replay(plan, on: deployment, seed: options.seed, pace: pace)?.finding(reportedAs: violation)
+      let finding = runs.replay(plan, seed: options.seed, pace: pace)?.finding(reportedAs: violation)
     else { return nil }
     (self.violation, self.plan, self.finding) = (violation, plan, finding)
-    (self.design, self.deployment, self.options, self.pace) = (design, deployment, options, pace)
+    (self.design, self.runs, self.options, self.pace) = (design, runs, options, pace)
     dropNeedlessFaults()
-    let run = Lab.execute(deployment, self.plan, options, recording: true, fewRounds: true, pace: pace)
-    guard let judgement = run.judgement else { return nil }
-    (anomalies, requests, trace) = (judgement.anomalies, judgement.requests, run.trace)
+    guard let run = runs.record(self.plan, options, fewRounds: true, pace: pace) else { return nil }
+    (anomalies, requests, trace) = (run.judgement.anomalies, run.judgement.requests, run.trace)
   }
 
   var faults: [Fault] { plan.faults.filter { !$0.kind.isHold } }
@@ -51,7 +50,9 @@ final class ShrunkFailure {
     var edited = design
     edit(&edited)
     let changed = Deployment(edited, logs: options.logs.deployed)
-    guard let replay = replay(plan, on: changed), replay.hasAllFaults else { return false }
+    guard let replay = Replay(plan, on: changed, seed: options.seed, pace: pace), replay.hasAllFaults else {
+      return false
+    }
     // The same missing effect can be reported under another code.
     return !replay.findings.contains { other in
       (other.code == .dup) == (finding.code == .dup)
@@ -69,7 +70,7 @@ final class ShrunkFailure {
   /// With all the choices of the violation.
   var specification: RunSpecification {
     var run = RunSpecification(violation)
-    run.faults = plan.faults.map(FaultText(graph: deployment.graph).named)
+    run.faults = plan.faults.map(FaultText(graph: runs.deployment.graph).named)
     return run
   }
 
@@ -123,7 +124,5 @@ final class ShrunkFailure {
     return same?.expectations.contains(where: finding.expectations.contains) == true ? same : nil
   }
 
-  private func replay(_ plan: RunPlan, on edited: Deployment? = nil) -> Replay? {
-    Replay(plan, on: edited ?? deployment, seed: options.seed, pace: pace)
-  }
+  private func replay(_ plan: RunPlan) -> Replay? { runs.replay(plan, seed: options.seed, pace: pace) }
 }

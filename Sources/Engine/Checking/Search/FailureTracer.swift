@@ -12,16 +12,18 @@ package struct FailureTracer {
   /// Whether only a `Story` is wanted: that of the shrunk run, with a few rounds of an endless redelivery.
   package var isBrief = false
   private let loaded: LoadedGraph
-  private let deployment: Deployment
+  private let runs: RepeatedRuns
   private let options: RunOptions
   private var places: TracePlaces
+
+  private var deployment: Deployment { runs.deployment }
 
   /// Nil for a design that could not be read.
   package init?(_ loaded: LoadedGraph, _ options: RunOptions) {
     guard let graph = loaded.graph else { return nil }
     self.loaded = loaded
     self.options = options
-    deployment = Deployment(graph, logs: options.logs.deployed)
+    runs = RepeatedRuns(on: Deployment(graph, logs: options.logs.deployed))
     places = TracePlaces(loaded)
   }
 
@@ -45,10 +47,9 @@ package struct FailureTracer {
 
   private mutating func trace(_ scenario: inout ScenarioReport, pace: () -> Pace) {
     guard !scenario.passed, scenario.trace.isEmpty, scenario.overloadSpan == nil,
-      let plan = Lab.plan(deployment.graph, scenario: scenario.name, faults: []), plan.isReadable
+      let plan = Lab.plan(deployment.graph, scenario: scenario.name, faults: []), plan.isReadable,
+      let run = runs.record(plan, options, fewRounds: isBrief, pace: pace)
     else { return }
-    let run = Lab.execute(deployment, plan, options, recording: true, fewRounds: isBrief, pace: pace)
-    guard !run.isStopped else { return }
     scenario.trace = places.located(run.trace)
     guard let position = scenario.decisiveAnomaly else { return }
     let necessary = RunRecipe(plan: plan)
@@ -66,13 +67,12 @@ package struct FailureTracer {
     }
     guard let plan = Lab.plan(of: isBrief ? found.shrunk : found, in: loaded) else { return found }
     // The report of a duplicate says how often the effect was applied.
-    let run = Lab.execute(
-      deployment, plan, RunOptions(seed: found.seed ?? options.seed, logs: options.logs), recording: true,
-      fewRounds: isBrief && found.code != .dup, pace: pace)
-    guard let judgement = run.judgement else { return found }
+    let fewRounds = isBrief && found.code != .dup
+    let options = RunOptions(seed: found.seed ?? options.seed, logs: options.logs)
+    guard let run = runs.record(plan, options, fewRounds: fewRounds, pace: pace) else { return found }
     violation.trace = places.located(run.trace)
     // The violation may describe the run before it was shrunk, and has the expectations of all runs that show it.
-    let shown = SearchTally.findings(in: judgement).first { $0.isReported(as: found, in: graph) }
+    let shown = SearchTally.findings(in: run.judgement).first { $0.isReported(as: found, in: graph) }
     guard let shown, found.isEvidence != true else { return violation }
     violation.describe(shown, in: graph)
     let broken = shown.expectations.map { $0.name(in: graph) }

@@ -19,7 +19,8 @@ final class PseudoTerminal {
   /// Kept open, so that the terminal survives the program and its modes can be read.
   private let slave: Int32
   private let process: pid_t
-  private static let deadlineSeconds = 60.0
+  /// A wait may include a whole check, while other tests take nine tenths of the processors.
+  private static let deadlineSeconds = 300.0
 
   /// - Parameter environment: all that reaches the program, beside the path and a UTF-8 locale.
   init(

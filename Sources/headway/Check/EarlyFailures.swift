@@ -32,9 +32,8 @@ final class EarlyFailures: Sendable {
   }
 
   func note(_ progress: Progress) {
-    guard progress.tried >= Self.runsOfLongSearch, !isTemplate, !isDue.exchange(true, ordering: .relaxed) else {
-      return
-    }
+    guard progress.tried >= Self.runsOfLongSearch, !isTemplate, !isDue.load(ordering: .relaxed) else { return }
+    isDue.store(true, ordering: .relaxed)
     found.withLock { if !$0.isEmpty { publish($0, true) } }
   }
 }

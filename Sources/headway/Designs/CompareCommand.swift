@@ -123,7 +123,7 @@ struct CompareCommand: ParsableCommand {
     }
     return DesignProfile(
       of: loaded, CheckOptions(run: engine.run, rules: RuleArguments.ofProject),
-      regressions: Regressions.runs(beside: path), crew: Workers(jobs: Workers.processors)
+      regressions: Regressions.runs(beside: path), crew: Workers.all
     ) {
       line.update("checking \(loaded.file)")
       return limit.allowsMore() ? .goOn : .stop

@@ -82,7 +82,7 @@ struct LearnCommand: ParsableCommand {
     read.source = source
     if reset { return try forget(read.id, from: source) }
     if hint || solution { return try tellHelp(read) }
-    let room = try LessonRoom(read, isFresh: fresh, crew: Workers(jobs: Workers.processors))
+    let room = try LessonRoom(read, isFresh: fresh, crew: Workers.all)
     guard plain || !Console.isInteractive else { return try open(room) }
     var lines = PlainLesson(room, style: Console.style(of: 1, colour: .auto))
     try lines.run()
@@ -195,7 +195,7 @@ struct LearnCommand: ParsableCommand {
 enum LessonProof {
   static func run(_ folders: [String]) throws(CommandFailure) {
     guard !folders.isEmpty else { throw .cannot(LessonFolder.noCourse) }
-    let crew = Workers(jobs: Workers.processors)
+    let crew = Workers.all
     let results = crew.map(folders.count) { position in complaint(about: folders[position]) }
     for result in results { Console.message(result.text) }
     if let signal = Interruption.signal { throw .verdict(128 + signal) }

@@ -42,6 +42,10 @@ package struct SearchOptions: Sendable {
   package var stateLimit: Int?
   /// The sum of the lengths of the runs after which the fault search begins no further run.
   package var mostSteps = Int.max
+  /// Whether the result is of use only if the search ends within `mostSteps`.
+  var mustFinish = false
+  /// Whether combinations of branches run after the faults, which find more. They then get no faults of their own.
+  var defersCombinations: Bool { mostSteps != .max && !mustFinish }
 
   /// The runs that are worth making when the verdict does not need them: after a failure, or beyond the depth.
   package var optionalRuns = 20_000

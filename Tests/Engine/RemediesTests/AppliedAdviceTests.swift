@@ -80,8 +80,8 @@ import Testing
         + ["job to running", "mail", "stock by -1", "job to done"].map { "addedWork `\($0)`: 0 before" }
     ),
     (
-      [77], "the guard of the job, and not that of the counter, refuses the request that took the stock to -1",
-      ["droppedWork `stock by -1`: 2 before and 1 after"]
+      [66], "the design is too large for advice to see that a durable run no longer reaches its `undo`",
+      ["unreachableStep `une4`"]
     ),
   ]
 
@@ -130,6 +130,30 @@ import Testing
     #expect(entry.violation?.advice?.remedies.map(\.edit) == ["`dlq: true` on `mails`"])
     #expect(entry.violation?.advice?.remaining == [])
     #expect(entry.violation?.advice?.remainingConsequences == (dropsParcels ? [saga] : []))
+  }
+
+  @Test func `advice also holds under the faults of a combination of branches`() throws {
+    let design = """
+      nodes:
+        web:
+          kind: external
+          do: [{choose: {open: [{publish: cases, event: opened}], close: [{publish: cases, event: closed}]}}]
+        desk:
+          trigger: cases
+          engine: step_functions
+          retry: 2
+          do:
+            - choose: {greet: [{effect: letter, when: opened}], file: [{write: note, key: id}]}
+            - {write: status, key: id}
+            - {effect: bill, key: id, undo: {effect: refund, key: id}}
+      channels: {cases: {kind: topic, retention: 1d}}
+      expect:
+        eventually: [status, bill, note]
+        all_or_none: [[bill, letter, note]]
+        tolerate: [{anomaly: LOST, of: note, because: accepted}, {anomaly: PARTIAL, of: bill, because: accepted}]
+      """
+    let loaded = load(design)
+    #expect(try checkEntries(of: loaded, check(loaded), design).tested == 2)
   }
 
   @Test func `advice on a design that is too large for a whole search names the step that it disables`() throws {

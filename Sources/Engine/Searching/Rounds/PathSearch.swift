@@ -94,7 +94,7 @@ final class PathSearch {
     case .longFaults:
       faults.tryLongFaults()
       followFaults()
-      if options.mostSteps != .max { runCombinations() }
+      if options.defersCombinations { runCombinations() }
       searchVariations()
       omitVariations()
     case .deepRaces:
@@ -139,8 +139,7 @@ final class PathSearch {
       for hold in holdsSeparatingRequests(of: plan) { branches.add(plan, holds: [hold]) }
     }
     control.leave(.unsearchedPath, count: branches.remaining)
-    // Under a bound on steps they come after the faults, which find more.
-    if options.mostSteps == .max { runCombinations() }
+    if !options.defersCombinations { runCombinations() }
     varyResponseTimes()
     if control.isWithinBounds { control.tally.certain[load] = certain }
   }
@@ -268,7 +267,7 @@ final class PathSearch {
     guard let judged = result.judged, result.execution.isComplete else { return }
     guard !result.execution.isEndless else { return omitFaults(ofVariations: 1) }
     // A search with a bound on steps has no round left for another path.
-    let canBePath = options.triesAdditions && (control.round == .noFault || options.mostSteps == .max)
+    let canBePath = options.triesAdditions && (control.round == .noFault || !options.defersCombinations)
     if canBePath, let first = result.reached.first(where: { !reached.contains($0.key) }) {
       var rest = plan
       rest.faultedActions = first.action...Int.max

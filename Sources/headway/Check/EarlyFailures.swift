@@ -17,6 +17,7 @@ final class EarlyFailures: Sendable {
   private let publish: @Sendable ([ViolationReport], _ isDue: Bool) -> Void
 
   /// - Parameter publish: gets the failures so far whenever they change, and once more when their story becomes due.
+  ///   It runs under a lock, on any thread of the search.
   init(of graph: Graph?, publish: @escaping @Sendable ([ViolationReport], _ isDue: Bool) -> Void) {
     // The failures of a template are weighed only after the search.
     isTemplate = graph?.isOnPlatform == true

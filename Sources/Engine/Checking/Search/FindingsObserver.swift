@@ -35,11 +35,12 @@ extension SearchSummary {
   fileprivate func repeating(_ failures: [ViolationReport], _ progress: ProgressHandler) -> [ViolationReport] {
     guard let design = loaded.graph, !loaded.isImported else { return [] }
     let earlier = failures.filter { $0.path == nil }
+    let runs = RepeatedRuns(on: deployment)
     return earlier.enumerated().compactMap { position, failure in
       let status = Progress(part: .replay, runs: position, total: earlier.count, states: 0)
       let seed = failure.seed ?? options.run.seed
       guard let plan = Lab.plan(repeating: failure, in: design),
-        let replay = Replay(plan, on: deployment, seed: seed, pace: { progress(status) }), replay.isComplete
+        let replay = runs.replay(plan, seed: seed, pace: { progress(status) }), replay.isComplete
       else { return nil }
       var tally = SearchTally(graph)
       tally.take(replay.judgement, of: plan, steps: replay.steps, in: graph, seed: seed)

@@ -67,7 +67,8 @@ class Reader:
         if arguments[0] == "explain":
             run = self.run(arguments)
             return run.failure or (None if code in run.output else "explains something else")
-        if arguments[0] == "lab":
+        is_shrunk = arguments[0] == "lab"
+        if is_shrunk:
             if not self.runner.draws(LAB_IS_OPEN, self.program, arguments, self.folder):
                 return "does not open"
             # `run` takes the same options, and reports the whole run.
@@ -76,9 +77,12 @@ class Reader:
             # The command of an interleaving saves it, which must not litter the current folder.
             saving = [scratch if name == "--save" else word for name, word in pairwise(["", *arguments])]
             run = self.run(saving + AS_JSON)
-        return run.failure or (None if self.is_shown(code, arguments, json.loads(run.output)) else "does not show it")
+        if run.failure:
+            return run.failure
+        return None if self.is_shown(code, arguments, json.loads(run.output), is_shrunk) else "does not show it"
 
-    def is_shown(self, code: str, arguments: list[str], shown: Json) -> bool:
+    def is_shown(self, code: str, arguments: list[str], shown: Json, is_shrunk: bool) -> bool:
+        """A shrunk run, which `look:` opens, lacks the faults that its violation does not need."""
         graph = shown["graphs"][0]
         if names := values("--scenario", arguments):
             return reports.ending(graph["scenarios"][0]) in self.endings(code, names[0])
@@ -88,7 +92,12 @@ class Reader:
             return any((violation["code"], violation["subject"]) in again for violation in reported)
         if arguments[0] == "run":
             # One code can have several entries, and each must lead to its own run.
-            reported = [violation for violation in reported if violation["faults"] == values("--fault", arguments)]
+            faults = values("--fault", arguments)
+            reported = [
+                violation
+                for violation in reported
+                if violation["faults"] == faults or (is_shrunk and set(faults) < set(violation["faults"]))
+            ]
         return any(reports.shows(shown, violation) for violation in reported)
 
     def endings(self, code: str, name: str) -> Iterator[set[str]]:

@@ -42,10 +42,10 @@ package struct SearchOptions: Sendable {
   package var stateLimit: Int?
   /// The sum of the lengths of the runs after which the fault search begins no further run.
   package var mostSteps = Int.max
-  /// Whether the result is of use only if the search ends within `mostSteps`.
-  var mustFinish = false
-  /// Whether combinations of branches run after the faults, which find more. They then get no faults of their own.
-  var defersCombinations: Bool { mostSteps != .max && !mustFinish }
+  /// Whether combinations of branches run before the faults in spite of `mostSteps`, as they do in a check.
+  var runsCombinationsFirst = false
+  /// Whether combinations of branches run last, too late to be searched as paths. Within a bound, faults find more.
+  var defersCombinations: Bool { mostSteps != .max && !runsCombinationsFirst }
 
   /// The runs that are worth making when the verdict does not need them: after a failure, or beyond the depth.
   package var optionalRuns = 20_000

@@ -266,7 +266,7 @@ final class PathSearch {
   private func keep(_ result: BranchRun, of plan: BranchVariations.Plan) {
     guard let judged = result.judged, result.execution.isComplete else { return }
     guard !result.execution.isEndless else { return omitFaults(ofVariations: 1) }
-    // A search with a bound on steps has no round left for another path.
+    // A search that defers combinations has no round left for another path.
     let canBePath = options.triesAdditions && (control.round == .noFault || !options.defersCombinations)
     if canBePath, let first = result.reached.first(where: { !reached.contains($0.key) }) {
       var rest = plan

@@ -34,8 +34,8 @@ package struct FaultSurvey: Sendable {
     options.onlyNodes = nodes
     options.onlyLoad = load
     options.mostSteps = budget
-    // A search of every fault stands for a check of the edited design.
-    options.mustFinish = sites == nil && nodes == nil
+    // A search of every fault must have the single faults of a check.
+    options.runsCombinationsFirst = sites == nil && nodes == nil
     options.notesHarms = true
     options.thinsRepeats = true
     var search = WholeSearch(deployment, options, crew: OneByOne())

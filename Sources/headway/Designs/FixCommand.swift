@@ -136,9 +136,11 @@ struct FixCommand: ParsableCommand {
     (request.failOn, request.savedRuns) = (failOn, Regressions.runs(beside: .file(path: path)))
     let (line, limit) = (ProgressLine(isSilent: output.place.quiet), WorkLimit(budget))
     let found = Atomic(0)
+    // A job reports the total from when it was queued.
+    let mostRuns = Atomic(0)
     let pace: @Sendable (Int) -> Pace = { runs in
-      let count = found.load(ordering: .relaxed)
-      line.update("trying remedies: \(runs) runs, \(count) found")
+      let (shown, count) = (mostRuns.max(runs, ordering: .relaxed).newValue, found.load(ordering: .relaxed))
+      line.update("trying remedies: \(shown) runs, \(count) found")
       return limit.allowsMore(with: runs) ? .goOn : .stop
     }
     let plan = FixSearch.plan(for: loaded, request, crew: crew, pace: pace) {

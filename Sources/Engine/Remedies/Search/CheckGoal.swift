@@ -101,6 +101,8 @@ final class CheckGoal: Goal {
   private static let longCheck = 500_000
   private static let runsBeforeEarlyStop = 500
   private static let mostLintReports = 1_024
+  /// How many are queued for each thread beside the caller. They differ in length, so with one it would often wait.
+  private static let screeningsPerWorker = 6
 
   init(
     _ request: FixRequest, witnesses: Set<NamedFault.Site> = [], crew: any Crew, pace: @escaping @Sendable (Int) -> Pace
@@ -140,18 +142,19 @@ final class CheckGoal: Goal {
     let isOver = Atomic(false)
     var found: (position: Int, trial: CheckTrial)?
     var done = 0
-    crew.pipeline { unread -> (@Sendable () -> Screening)? in
-      guard found == nil, !isStopped, unread < crew.jobs, done + unread < drafts.count else { return nil }
+    let mostUnread = 1 + Self.screeningsPerWorker * (crew.jobs - 1)
+    crew.pipeline { unread -> (@Sendable () -> Screening?)? in
+      guard found == nil, !isStopped, unread < mostUnread, done + unread < drafts.count else { return nil }
       let check = quickCheck(for: trial.draft) { isOver.load(ordering: .relaxed) }
       return { [draft = drafts[done + unread], criteria, reports, lintReports] in
-        Screening(of: draft(), against: trial, criteria, check, reports: reports, lintReports: lintReports)
+        guard !isOver.load(ordering: .relaxed) else { return nil }
+        return Screening(of: draft(), against: trial, criteria, check, reports: reports, lintReports: lintReports)
       }
     } receive: { screening in
       defer { done += 1 }
-      guard found == nil, !isStopped, let next = self.trial(after: screening, noWorseThan: trial), accepts(next)
-      else { return }
-      found = (done, next)
-      isOver.store(true, ordering: .relaxed)
+      guard found == nil, !isStopped, let screening else { return }
+      if let next = self.trial(after: screening, noWorseThan: trial), accepts(next) { found = (done, next) }
+      if found != nil || isStopped { isOver.store(true, ordering: .relaxed) }
     }
     return found
   }

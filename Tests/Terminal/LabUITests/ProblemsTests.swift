@@ -66,6 +66,23 @@ import Testing
     #expect(report.search?.violations == final)
   }
 
+  @Test func `after an edit, failures that share a run share its replay`() throws {
+    let loaded = try load("naive-checkout")
+    let failure = try #require(Lab.check(loaded, CheckOptions()).search?.violations.first)
+    func progressReports(replaying failures: [ViolationReport]) -> Int {
+      var observer = FindingsObserver { _ in }
+      observer.earlierFailures = failures
+      let count = Atomic(0)
+      _ = Lab.check(loaded, CheckOptions(), onFindings: observer) { progress in
+        if progress.part == .replay { count.add(1, ordering: .relaxed) }
+        return .goOn
+      }
+      return count.load(ordering: .relaxed)
+    }
+    let once = progressReports(replaying: [failure])
+    #expect(once > 0 && progressReports(replaying: [failure, failure]) == once)
+  }
+
   @Test func `an application opens on its first failure while the check goes on`() throws {
     let loaded = try load("online-shop/as-found")
     var (_, state) = try open(loaded)
